@@ -77,24 +77,9 @@ test-status: ## which shards have passed on these files; fails unless all have
 unrun-tasks: venv ## the tasks of roles and playbooks that no shard has executed
 	@python -m tools.unrun_tasks
 
-.PHONY: checks
-checks: second-venv system-test ## lint, build and sanity beside the unit tests
-	$(call heading,checks that need no lab)
-	@$(SHARDS_TOOL) run checks
-
 .PHONY: static units
 static: lint sanity
 units: unit unit-second
-
-.PHONY: live
-live: test-setup ## ndb and e2e
-	$(call heading,live tests)
-	@$(SHARDS_TOOL) run live
-
-.PHONY: live-all
-live-all: test-setup ## ndb, molecule and e2e-all
-	$(call heading,live tests)
-	@$(SHARDS_TOOL) run ndb molecule e2e-all
 
 .PHONY: lint lint-fast lint-ansible
 lint: lint-fast lint-ansible ## ruff, mypy, import-linter, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
@@ -153,16 +138,6 @@ molecule: venv system ## each role in containers of its own, or the one in SCENA
 	@image="$$(python -m lab image)" && archive="$$(python -m lab ndb-archive)" && \
 	  LAMBDAFS_VM_IMAGE="$$image" LAMBDAFS_LAB_NDB_ARCHIVE="$$archive" \
 	  CONTAINERS_CONF="$(CURDIR)/build/containers.conf" molecule test $(if $(SCENARIO),--scenario-name $(SCENARIO),--all)
-
-.PHONY: e2e
-e2e: test-setup ## the life of one deployment, and the end-to-end shards without one
-	$(call heading,end-to-end tests)
-	@$(SHARDS_TOOL) run e2e
-
-.PHONY: e2e-all
-e2e-all: test-setup ## all end-to-end shards
-	$(call heading,end-to-end tests)
-	@$(SHARDS_TOOL) run e2e-all
 
 .PHONY: bench
 bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, an experiment's reset and results, and the registration of NameNodes

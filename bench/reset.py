@@ -13,8 +13,8 @@ from contextlib import closing
 from pathlib import Path
 from time import monotonic
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import Workspace
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.inodes import Inodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.workspace import Workspace
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
 from rich.console import Console
 from rich.table import Table

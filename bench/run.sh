@@ -81,6 +81,9 @@ start() {
     deploy base-warm-up "$base"
     repeat_all base-on "$base"
     LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
+    # These two belong to the collection, and call its internal plugins
+    ln -sf "$PWD/inventory/lambdafs.aws_ec2.yml" "$ANSIBLE_INVENTORY"
+    ln -sf "$PWD/inventory/group_vars/aws_ec2.yml" "$ANSIBLE_INVENTORY/group_vars"
   fi
   deploy setup "$PWD" # also fills the accelerator's cache
   repeat_all on "$PWD"

@@ -256,7 +256,7 @@
 ## Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address. λFS's NameNode
 ## image expects the default. Only for AWS.
 # lambdafs_zookeeper_private_ips: >-
-#   {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
+#   {{ [] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
 
 ## AMI of the ZooKeeper servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
 ## otherwise official Ubuntu. Only for AWS.
@@ -277,7 +277,7 @@
 
 ## Private addresses of the NDB management servers, by index; VMs beyond the list get any free address. λFS's
 ## NameNode image expects the default. Only for AWS.
-# lambdafs_ndb_mgmd_private_ips: "{{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227'] }}"
+# lambdafs_ndb_mgmd_private_ips: "{{ [] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.6.227'] }}"
 
 ## AMI of the NDB management servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
 ## otherwise official Ubuntu. Only for AWS.
@@ -450,9 +450,9 @@
 ## Whether the Kubernetes API has a private endpoint inside the VPC. Only for AWS.
 # lambdafs_eks_endpoint_private: true
 
-## Public CIDR blocks that may connect to the public endpoint of the Kubernetes API. By default, the public ones
-## of lambdafs_operator_cidrs, or all addresses if that is empty. Only for AWS.
-# lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
+## Public CIDR blocks that may connect to the public endpoint of the Kubernetes API. auto is the public ones of
+## lambdafs_operator_cidrs, or all addresses if that is empty. Only for AWS.
+# lambdafs_eks_endpoint_cidrs: [auto]
 
 ## Control plane logs to send to CloudWatch, any of api, audit, authenticator, controllerManager and scheduler;
 ## AWS charges for them. Only for AWS.

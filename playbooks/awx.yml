@@ -1,7 +1,7 @@
 ---
 # -e awx_project_url=…; needs the collection awx.awx
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: awx
@@ -18,6 +18,6 @@
   tags: [awx]
   pre_tasks:
     - name: Check that no setting is ignored
-      lambdafs.cluster.validate_sources:
+      lambdafs.cluster._validate_sources:
   roles:
     - role: lambdafs.cluster.awx

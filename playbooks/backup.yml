@@ -2,7 +2,7 @@
 # Backs up the database, ZooKeeper's tree, settings and secrets, while the deployment is in use.
 # Plays tagged "never" also test ansible_run_tags, because a tag that an importing playbook adds would select them
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: backup
@@ -28,17 +28,17 @@
       when: ansible_run_tags | intersect(['list', 'verify']) | length > 0 and __scope_nested is not defined
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   when: &backs_up ansible_run_tags | intersect(['list', 'verify']) | length == 0 or __scope_nested is defined
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
   vars:
     _members_required_tiers: []
   when: *backs_up
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
   when:
     - *backs_up
     - __scope_nested is not defined

@@ -1,7 +1,7 @@
 ---
 # One benchmark: -e benchmark_name=... -e benchmark_system=lambdafs|hopsfs
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: benchmark
@@ -10,13 +10,13 @@
       hosts: [localhost, "driver_{{ benchmark_system | default('lambdafs') }}"]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check for a driver
   hosts: localhost:all
@@ -39,18 +39,18 @@
       run_once: true
 
 - name: Check the Kubernetes cluster
-  ansible.builtin.import_playbook: _kubernetes.yml
+  ansible.builtin.import_playbook: plays/kubernetes.yml
   when: benchmark_system | default('lambdafs') == 'lambdafs'
   tags: [benchmark]
 
 - name: Check for mixed builds
-  ansible.builtin.import_playbook: _builds.yml
+  ansible.builtin.import_playbook: plays/builds.yml
   vars:
     __builds_hosts: "driver_{{ benchmark_system | default('lambdafs') }}"
   tags: [benchmark]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Run a benchmark from the driver
   hosts: "driver_{{ benchmark_system | default('lambdafs') }}[0]"

@@ -1,7 +1,7 @@
 ---
 # A series of benchmarks and its figure: -e experiment_file=...
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: experiment
@@ -9,7 +9,7 @@
       hosts: [localhost, all]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Check the experiment's file
   <<: &on_control_node
@@ -27,19 +27,19 @@
         tasks_from: check_file.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check for mixed builds
-  ansible.builtin.import_playbook: _builds.yml
+  ansible.builtin.import_playbook: plays/builds.yml
   vars:
     __builds_hosts: driver_lambdafs:driver_hopsfs # the experiment updates the other hosts
   tags: [benchmark]
@@ -91,19 +91,19 @@
         tasks_from: check_axis.yml
 
 - name: Measure λFS
-  ansible.builtin.import_playbook: experiment_system.yml
+  ansible.builtin.import_playbook: plays/experiment_system.yml
   vars:
     _experiment_system: lambdafs
     __lambdafs_measures_cache: true
 
 - name: Measure HopsFS
-  ansible.builtin.import_playbook: experiment_system.yml
+  ansible.builtin.import_playbook: plays/experiment_system.yml
   vars:
     _experiment_system: hopsfs
     driver_vm_hopsfs_cache: false
 
 - name: Measure HopsFS+Cache
-  ansible.builtin.import_playbook: experiment_system.yml
+  ansible.builtin.import_playbook: plays/experiment_system.yml
   vars:
     _experiment_system: hopsfs_cache
     driver_vm_hopsfs_cache: true
@@ -119,7 +119,7 @@
       when: __systems_to_run | length > 0 or _experiment_interrupted
 
 - name: Restore the configuration of drivers, clients and NameNodes
-  ansible.builtin.import_playbook: drivers.yml
+  ansible.builtin.import_playbook: plays/drivers.yml
   vars:
     __drivers_skipped: >-
       {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}

@@ -1,22 +1,22 @@
 ---
 # Writes a software bundle from running drivers: -e software_export_dir=DIRECTORY
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: export_software
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   vars:
     state_lock: false
 
 - name: Apply the deadline
-  ansible.builtin.import_playbook: _stop_after.yml
+  ansible.builtin.import_playbook: plays/stop_after.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 # On every host, so that --limit cannot skip it
 - name: Check the export's settings

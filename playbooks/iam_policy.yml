@@ -1,7 +1,7 @@
 ---
 # Writes files on the control node, and changes nothing in AWS
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: iam_policy
@@ -16,6 +16,6 @@
   gather_facts: false
   pre_tasks:
     - name: Check that no setting is ignored
-      lambdafs.cluster.validate_sources:
+      lambdafs.cluster._validate_sources:
   roles:
     - role: lambdafs.cluster.iam_policy

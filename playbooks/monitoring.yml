@@ -1,7 +1,7 @@
 ---
 # Day 2: exposes metrics for your own Prometheus
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: monitoring
@@ -9,15 +9,15 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   vars:
     state_lock: false
 
 - name: Apply the deadline
-  ansible.builtin.import_playbook: _stop_after.yml
+  ansible.builtin.import_playbook: plays/stop_after.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Set up the metrics of the VMs
   hosts: all

@@ -1,7 +1,7 @@
 ---
 # Deploys only the jar and the JVM options of λFS's NameNodes, and invokes one of them
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: namenode_jar
@@ -20,19 +20,19 @@
     - role: lambdafs.cluster.values
   tasks:
     - name: Check the settings
-      lambdafs.cluster.validate_settings:
+      lambdafs.cluster._validate_settings:
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check the software of the drivers, which may provide the jar
-  ansible.builtin.import_playbook: _software.yml
+  ansible.builtin.import_playbook: plays/software.yml
   when: eks_openwhisk_namenode_jar | default('') | lambdafs.cluster._or_empty in ['', 'none']
 
 - name: Deploy the NameNode jar
@@ -44,4 +44,4 @@
         tasks_from: deploy_jar.yml
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
+  ansible.builtin.import_playbook: plays/share.yml

@@ -1,7 +1,7 @@
 ---
 # Day 2: rotates the certificates, keys and passwords that are due, while the deployment is in use
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: renew
@@ -9,19 +9,19 @@
       hosts: [localhost, all]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check the software of the drivers
-  ansible.builtin.import_playbook: _software.yml
+  ansible.builtin.import_playbook: plays/software.yml
 
 - name: Inspect the database account
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
@@ -94,16 +94,16 @@
       when: "'ndb_password' in hostvars['localhost'].renew_due"
 
 - name: Update the certificate, key and password of OpenWhisk and the λFS NameNodes
-  ansible.builtin.import_playbook: openwhisk.yml
+  ansible.builtin.import_playbook: plays/openwhisk.yml
   when: hostvars['localhost'].renew_due | intersect(['certificate', 'namenode_key', 'ndb_password']) | length > 0
 
 - name: Update the password and keys of drivers, clients and HopsFS NameNodes
-  ansible.builtin.import_playbook: drivers.yml
+  ansible.builtin.import_playbook: plays/drivers.yml
   vars:
     __drivers_skipped: "{{ hostvars['localhost'].renew_due is subset(['certificate']) }}"
 
 - name: Discard the old database password
-  ansible.builtin.import_playbook: old_password.yml
+  ansible.builtin.import_playbook: plays/old_password.yml
   when: "'ndb_password' in hostvars['localhost'].renew_due"
 
 - name: Revoke the old SSH key
@@ -150,4 +150,4 @@
     - *certificate
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
+  ansible.builtin.import_playbook: plays/share.yml

@@ -2,7 +2,7 @@
 # Restores a backup of playbooks/backup.yml. --tags drill restores it into scratch databases beside the live ones.
 # Plays tagged "never" also test ansible_run_tags, because a tag that an importing playbook adds would select them
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: restore
@@ -14,18 +14,18 @@
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
   vars:
     _members_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check the Kubernetes cluster
-  ansible.builtin.import_playbook: _kubernetes.yml
+  ansible.builtin.import_playbook: plays/kubernetes.yml
   when: "'drill' not in ansible_run_tags"
   tags: [restore, namenodes]
 

@@ -2,7 +2,7 @@
 # Day 2: a rolling restart of ZooKeeper and NDB. OpenWhisk's pods restart only with their tag, because
 # NameNodes stop with their invoker
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: rolling_restart
@@ -13,16 +13,16 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check the Kubernetes cluster
-  ansible.builtin.import_playbook: _kubernetes.yml
+  ansible.builtin.import_playbook: plays/kubernetes.yml
   when: "'openwhisk' in ansible_run_tags"
   tags: [never, openwhisk]
 
@@ -67,7 +67,7 @@
         tasks_from: restart.yml
 
 - name: Check that NDB is ready for restarts
-  ansible.builtin.import_playbook: ndb_ready.yml
+  ansible.builtin.import_playbook: plays/ndb_ready.yml
 
 - name: Restart the NDB management servers
   hosts: ndb_mgmd:!left_out
@@ -79,7 +79,7 @@
   tasks:
     - &ready
       name: Require that NDB is ready for restarts
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: NDB is ready for restarts
         state: required
         hosts: "{{ __lambdafs_ndb_sql_hosts }}"
@@ -169,4 +169,4 @@
       when: *pods
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
+  ansible.builtin.import_playbook: plays/share.yml

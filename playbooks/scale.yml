@@ -1,7 +1,7 @@
 ---
 # Day 2: resizes the Auto Scaling groups (-e lambdafs_client_count=...) and configures new VMs
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: scale
@@ -11,16 +11,16 @@
       hosts: [localhost]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
   vars:
     _state_checkpoint: first
 
@@ -47,19 +47,19 @@
         tasks_from: refresh.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check that no restore is unfinished
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
   vars:
     _state_checkpoint: second
 
 - name: Check the software of the drivers
-  ansible.builtin.import_playbook: _software.yml
+  ansible.builtin.import_playbook: plays/software.yml
   tags: [configure, driver]
 
 - name: Set up the file systems
-  ansible.builtin.import_playbook: drivers.yml
+  ansible.builtin.import_playbook: plays/drivers.yml
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
+  ansible.builtin.import_playbook: plays/share.yml

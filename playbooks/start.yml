@@ -2,7 +2,7 @@
 # Starts a stopped deployment. site.yml starts stopped VMs and restores the sizes of Auto Scaling and node groups. With the
 # tag of a tier it works only on running VMs, so that tier's VMs are started first.
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: start
@@ -12,7 +12,7 @@
       hosts: [localhost, all]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Start the instances of the selected tiers
   hosts: localhost
@@ -26,7 +26,7 @@
     _aws_eks_restores_sizes: true
   tasks:
     - name: Check that no setting is ignored
-      lambdafs.cluster.validate_sources:
+      lambdafs.cluster._validate_sources:
       tags: [always]
     - name: Check the identity of the deployment
       ansible.builtin.import_role:

@@ -1,7 +1,7 @@
 ---
 # Prints the status. Any of its tags gives the whole page; --skip-tags skips the queries of a tier
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: status
@@ -11,7 +11,7 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   vars:
     state_lock: false
 
@@ -46,7 +46,7 @@
       when: not __lambdafs_on_aws and lambdafs_firewall | bool
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 # In parallel, so that an unreachable VM delays no other tier
 - name: Query ZooKeeper, NDB and OpenWhisk

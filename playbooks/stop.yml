@@ -1,7 +1,7 @@
 ---
 # Stops the instances and keeps the data; start.yml starts them again
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: stop
@@ -11,7 +11,7 @@
       hosts: [localhost, all]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Find the data nodes that may have an instance store
   <<: &on_control_node

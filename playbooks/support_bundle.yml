@@ -1,14 +1,14 @@
 ---
 # Writes one archive for a bug report. What cannot be reached is listed in it, and does not fail the run
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: support_bundle
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   vars:
     state_lock: false
 

@@ -1,6 +1,6 @@
 ---
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: teardown
@@ -9,7 +9,7 @@
       hosts: [localhost, all]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Tear down the deployment
   hosts: localhost

@@ -1,7 +1,7 @@
 ---
 # Day 2: a rolling upgrade of ZooKeeper, NDB and OpenWhisk to the releases that the settings name
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: upgrade
@@ -11,22 +11,22 @@
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql, driver_lambdafs]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
+  ansible.builtin.import_playbook: plays/cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
 
 - name: Check the software of the drivers
-  ansible.builtin.import_playbook: _software.yml
+  ansible.builtin.import_playbook: plays/software.yml
   tags: [openwhisk]
 
 - name: Check that ZooKeeper can be upgraded
@@ -55,12 +55,12 @@
       run_once: true
     - &checked
       name: Record that the VM is ready for the upgrade
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: ready for the upgrade
         state: passed
 
 - name: Check that NDB is ready for restarts
-  ansible.builtin.import_playbook: ndb_ready.yml
+  ansible.builtin.import_playbook: plays/ndb_ready.yml
 
 - name: Check that NDB can be upgraded
   hosts: ndb_mgmd:!left_out
@@ -72,7 +72,7 @@
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: preflight.yml
     - name: Record that NDB accepts the release
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: NDB accepts the release
         state: passed
 
@@ -131,10 +131,10 @@
     - role: lambdafs.cluster.values
   tasks:
     - name: End the run if a host has failed during the checks or the backup
-      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+      ansible.builtin.import_tasks: plays/tasks/no_vm_lost.yml
       tags: [zookeeper, ndb]
     - name: Require that every ZooKeeper server was checked
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: ready for the upgrade
         state: required
         hosts: "{{ __lambdafs_zookeeper_staying }}"
@@ -142,7 +142,7 @@
       run_once: true
       tags: [zookeeper]
     - name: Require that every NDB node was checked
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: "{{ item.key }}"
         state: required
         hosts: "{{ item.value }}"
@@ -167,7 +167,7 @@
 
 # Skips the VMs of other tiers
 - name: Upgrade ZooKeeper and NDB
-  ansible.builtin.import_playbook: configure.yml
+  ansible.builtin.import_playbook: plays/configure.yml
   when: group_names | intersect(__upgraded_groups) | length > 0
   vars: &tiers
     __upgraded_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
@@ -182,7 +182,7 @@
         tasks_from: finish.yml
 
 - name: Upgrade OpenWhisk
-  ansible.builtin.import_playbook: openwhisk.yml
+  ansible.builtin.import_playbook: plays/openwhisk.yml
 
 - name: Verify the deployment
   ansible.builtin.import_playbook: verify.yml
@@ -192,4 +192,4 @@
     __scope_nested: true
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
+  ansible.builtin.import_playbook: plays/share.yml

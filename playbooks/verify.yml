@@ -1,6 +1,6 @@
 ---
 - name: Check tags and limit
-  ansible.builtin.import_playbook: _scope.yml
+  ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: verify
@@ -10,13 +10,13 @@
       internal: [health, namenodes]
 
 - name: Load the deployment state unless this run already has
-  ansible.builtin.import_playbook: state.yml
+  ansible.builtin.import_playbook: plays/state.yml
   vars:
     state_lock: false
   when: _members_vms is not defined
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: vms.yml
+  ansible.builtin.import_playbook: plays/vms.yml
 
 # First, because every other task would fail on a full root volume without naming it
 - name: Check the volumes of ZooKeeper
@@ -64,8 +64,8 @@
       when: not __lambdafs_on_aws and lambdafs_firewall | bool and __scope_nested is not defined
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: _unfinished.yml
+  ansible.builtin.import_playbook: plays/unfinished.yml
   when: __scope_nested is not defined
 
 - name: Verify each tier
-  ansible.builtin.import_playbook: _verify_tiers.yml
+  ansible.builtin.import_playbook: plays/verify_tiers.yml

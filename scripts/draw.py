@@ -61,10 +61,10 @@ def main(arguments: Sequence[str]) -> str | None:
     sys.path.insert(0, str(link if link.is_dir() else COLLECTION.parent.parent.parent))
     sys.path.extend(map(os.path.expanduser, GALAXY_PATHS.split(os.pathsep)))
     try:
-        from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-        from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._report_files import draw_report
+        from ansible_collections.lambdafs.cluster.plugins.module_utils.common.advice import file_advice
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+        from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report_files import draw_report
     except ImportError as error:
         return (
             f"{sys.executable} cannot import the collection ({error}), expected Python 3.11 or newer with Ansible: "

@@ -10,7 +10,7 @@ from types import ModuleType
 
 ROOT = Path(__file__).resolve().parent.parent
 BINARY = {".png"}
-PLAYBOOK_FILES = sorted(ROOT.glob("playbooks/*.yml"))
+PLAYBOOK_FILES = sorted(ROOT.glob("playbooks/*.yml")) + sorted(ROOT.glob("playbooks/plays/*.yml"))
 
 
 def load_program(path: str) -> ModuleType:
@@ -45,3 +45,9 @@ def commit_all(directory: Path) -> None:
     author = ["-c", "user.name=user", "-c", "user.email=user@example.org"]
     for command in (["init", "--quiet"], ["add", "--all"], [*author, "commit", "--quiet", "--message", "release"]):
         subprocess.run(["git", *command], cwd=directory, check=True)
+
+
+def playbook_file(name: str) -> Path:
+    """The playbook or part with this name, which only one has."""
+    (path,) = (path for path in PLAYBOOK_FILES if path.stem == name)
+    return path

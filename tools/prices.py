@@ -20,8 +20,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     OTHER_QUERIES,
     PRICE_FILE,
     PriceQuery,
-    ask,
     instance_query,
+    query_price,
     shipped_prices,
     volume_query,
 )
@@ -40,7 +40,7 @@ def read(client: Any, families: list[str]) -> dict[str, dict[str, Any]]:
         *(("", question) for question in OTHER_QUERIES),
     ]
     for name, question in questions:
-        for region, price in ask(client, question).items():
+        for region, price in query_price(client, question).items():
             if REGION.fullmatch(region):
                 prices = regions.setdefault(region, {})
                 if name:

@@ -47,7 +47,7 @@ def read_shards(root: Path = Path()) -> list[Shard]:
     shards = []
     for name, entry in table.items():
         command = ("make", "--no-print-directory", *entry["make"]) if "make" in entry else (*_PYTEST, *entry["pytest"])
-        groups = (*entry.get("groups", ()), *entry.get("aliases", ()))
+        groups = tuple(entry.get("groups", ()))
         patterns = [pattern for one in entry.get("covers", ["*"]) for pattern in areas.get(one, [one])]
         patterns += _test_files(root, entry.get("pytest", ()))
         shards.append(Shard(name, command, groups if "weekly" in groups else (*groups, "release"), tuple(patterns)))

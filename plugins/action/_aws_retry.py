@@ -10,8 +10,9 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible_collections.amazon.aws.plugins.module_utils.modules import aws_argument_spec
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._module_retries import create_and_run
+
+from ..module_utils.aws.module_retries import create_and_run
+from ..module_utils.common.failure_text import failure_text
 
 _CONNECTION = {name for option, spec in aws_argument_spec().items() for name in (option, *spec.get("aliases", ()))}
 

@@ -12,38 +12,20 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.template import trust_as_template
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import unknown_settings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._credentials import Credentials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._existing import Existing, Found
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import (
-    BACKUP_LOCATION,
-    JobSettings,
-    job_settings,
-    names_for_jobs,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._plan import awx_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, record_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
-    SECRET_VALUES,
-    Secret,
-    has_secret,
-    marked,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import (
-    KeyFile,
-    key_pair_problems,
-    read_key_file,
-    read_private_key,
-)
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import variables_in
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
-    COLLECTION,
-    encrypted_names,
-    files_of_some_hosts,
-)
+
+from ..module_utils.awx.credentials import Credentials
+from ..module_utils.awx.existing import Existing, Found
+from ..module_utils.awx.job_settings import BACKUP_LOCATION, JobSettings, job_settings, names_for_jobs
+from ..module_utils.awx.plan import awx_plan
+from ..module_utils.awx.repository import RECORD, record_of
+from ..module_utils.common.secret_parts import SECRET_VALUES, Secret, has_secret, marked
+from ..module_utils.vms.ssh_keys import KeyFile, key_pair_problems, read_key_file, read_private_key
+from ..plugin_utils.misplaced_settings import COLLECTION, encrypted_names, files_of_some_hosts
+from ..plugin_utils.operator_settings import OperatorSettings
+from ..plugin_utils.plain_values import plain
+from ..plugin_utils.role_options import ROLES, read_role_options
+from ..plugin_utils.variable_files import variables_in
+from ._validate_settings import unknown_settings
 
 _TEXTS = ("organization", "name", "project_url", "image", "access_key", "secret_key", "private_file", "public_file")
 _SPEC = {

@@ -11,26 +11,18 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline import _heartbeat
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._module import perform
-from ansible_collections.lambdafs.cluster.plugins.modules._deadline import ARGUMENT_SPEC
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.deadline import heartbeat
 
 
-class ActionModule(AwsAction):
-    """Does the module's work in Ansible's own process where that is possible, and starts the heartbeat."""
+class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
+    """Runs the module, and starts the heartbeat."""
 
-    argument_spec = ARGUMENT_SPEC
-
-    def perform(self, task: Any) -> dict[str, Any]:
-        result = perform(task)
-        for warning in result.pop("warnings", []):
-            Display().warning(warning)
-        return result
+    TRANSFERS_FILES = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        result = super().run(tmp, task_vars)
+        result: dict[str, Any] = super().run(tmp, task_vars) | self._execute_module(task_vars=task_vars)
         if "heartbeat" not in result:
             return result
         # The parent of a task's process is the playbook run
@@ -41,10 +33,10 @@ class ActionModule(AwsAction):
 
 def _start_heartbeat(options: Mapping[str, object]) -> str:
     """Return an error message, or an empty string."""
-    collections = Path(_heartbeat.__file__).parents[_heartbeat.__name__.count(".")]
+    collections = Path(heartbeat.__file__).parents[heartbeat.__name__.count(".")]
     path = os.pathsep.join(filter(None, (str(collections), os.environ.get("PYTHONPATH"))))
     process = subprocess.Popen(
-        [sys.executable, "-P", "-m", _heartbeat.__name__, *(f"--{name}={value}" for name, value in options.items())],
+        [sys.executable, "-P", "-m", heartbeat.__name__, *(f"--{name}={value}" for name, value in options.items())],
         env={**os.environ, "PYTHONPATH": path},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -52,7 +44,7 @@ def _start_heartbeat(options: Mapping[str, object]) -> str:
         text=True,
         start_new_session=True,
     )
-    if process.stdout and process.stdout.readline().strip() == _heartbeat.READY:
+    if process.stdout and process.stdout.readline().strip() == heartbeat.READY:
         return ""
     cause = process.communicate()[1].strip().rpartition("\n")[2]
     return (

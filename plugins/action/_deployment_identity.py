@@ -7,28 +7,21 @@ from __future__ import annotations
 import os
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
-from ansible_collections.lambdafs.cluster.plugins.modules._deployment_identity import ARGUMENT_SPEC
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import (
-    credentials_problem,
-    is_region_from_config,
-)
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
+from ansible.plugins.action import ActionBase
+
+from ..plugin_utils.aws_environment import credentials_problem, is_region_from_config
 
 
-class ActionModule(AwsAction):
+class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
     """Checks the shell's AWS variables, because this is the first request of a run, and then runs the module."""
 
-    argument_spec = ARGUMENT_SPEC
+    TRANSFERS_FILES = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        arguments = self._task.args
-        if not arguments.get("on_aws", True):
-            return super().run(tmp, task_vars)
-        if "profile" not in arguments and (problem := credentials_problem(os.environ)):
-            return {"failed": True, "msg": problem, "is_rejected": True}
-        arguments.setdefault("region_from_config", is_region_from_config(task_vars or {}, os.environ))
-        return super().run(tmp, task_vars)
-
-    def perform(self, task: Any) -> dict[str, Any]:
-        return check_identity(task)
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        arguments = dict(self._task.args)
+        if arguments.get("on_aws", True):
+            if "profile" not in arguments and (problem := credentials_problem(os.environ)):
+                return {"failed": True, "msg": problem, "is_rejected": True}
+            arguments.setdefault("region_from_config", is_region_from_config(task_vars or {}, os.environ))
+        return result | dict(self._execute_module(module_args=arguments, task_vars=task_vars))

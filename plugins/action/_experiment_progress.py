@@ -10,10 +10,11 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._progress import cost_so_far, progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
+
+from ..module_utils.experiment.directory import read_definition
+from ..module_utils.experiment.file import ExperimentError
+from ..module_utils.experiment.progress import cost_so_far, progress
+from ..module_utils.experiment.results import read_results
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

@@ -9,12 +9,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
-    new_summaries,
-    read_results,
-    store_summaries,
-)
+
+from ..module_utils.experiment.file import ExperimentError
+from ..module_utils.experiment.results import new_summaries, read_results, store_summaries
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import with_hidden
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import OF_SERVICES
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
+from ..plugin_utils.redacting_action import with_hidden
+from ..plugin_utils.secret_values import OF_SERVICES
+from ..plugin_utils.tolerant_action import TolerantAction
 
 
 class ActionModule(TolerantAction):

@@ -10,38 +10,34 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import _driver_plan, _driver_software
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import (
-    _common_plan,
-    _datanode_plan,
-    _mgmd_plan,
-    _sql_plan,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import _host_plan as _zookeeper_plan
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._task_variables import HostVariables, TaskVariables
+
+from ..module_utils.common.redaction import Redactor
+from ..module_utils.file_system import driver_plan, driver_software
+from ..module_utils.ndb import common_plan, datanode_plan, mgmd_plan, sql_plan
+from ..module_utils.software.planning import Host, PlanError
+from ..module_utils.zookeeper import host_plan as _zookeeper_plan
+from ..plugin_utils.blank_settings import blank_settings
+from ..plugin_utils.plain_values import plain
+from ..plugin_utils.role_options import ROLES, options_of
+from ..plugin_utils.secret_values import secrets_in
+from ..plugin_utils.task_variables import HostVariables, TaskVariables
 
 # Each plan's function, and the roles whose settings it reads
 PLANS: dict[str, tuple[Callable[[Host], Mapping[str, Any]], list[str]]] = {
-    "driver_vm": (_driver_plan.host_plan, ["driver_vm"]),
-    "driver_vm_record": (_driver_software.record_plan, ["driver_vm"]),
-    "driver_vm_software": (_driver_software.software_plan, ["driver_vm"]),
-    "driver_vm_sources": (_driver_software.sources_plan, ["driver_vm"]),
-    "ndb_common": (_common_plan.host_plan, ["ndb_common"]),
-    "ndb_datanode": (_datanode_plan.host_plan, ["ndb_common", "ndb_datanode"]),
-    "ndb_mgmd": (_mgmd_plan.host_plan, ["ndb_common", "ndb_mgmd"]),
-    "ndb_sql": (_sql_plan.host_plan, ["ndb_common", "ndb_sql"]),
+    "driver_vm": (driver_plan.host_plan, ["driver_vm"]),
+    "driver_vm_record": (driver_software.record_plan, ["driver_vm"]),
+    "driver_vm_software": (driver_software.software_plan, ["driver_vm"]),
+    "driver_vm_sources": (driver_software.sources_plan, ["driver_vm"]),
+    "ndb_common": (common_plan.host_plan, ["ndb_common"]),
+    "ndb_datanode": (datanode_plan.host_plan, ["ndb_common", "ndb_datanode"]),
+    "ndb_mgmd": (mgmd_plan.host_plan, ["ndb_common", "ndb_mgmd"]),
+    "ndb_sql": (sql_plan.host_plan, ["ndb_common", "ndb_sql"]),
     "zookeeper": (_zookeeper_plan.host_plan, ["zookeeper"]),
 }
 # The part of a plan that describes the host. It evaluates no setting that only the files need
 STATES: dict[str, Callable[[Host], Mapping[str, Any]]] = {
-    "ndb_datanode": _datanode_plan.host_state,
-    "ndb_sql": _sql_plan.host_state,
+    "ndb_datanode": datanode_plan.host_state,
+    "ndb_sql": sql_plan.host_state,
     "zookeeper": _zookeeper_plan.host_state,
 }
 _SPEC = {
@@ -76,7 +72,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | dict(Redactor(secrets_in(templar, self._loader, settings)).values(found))
 
         def inspect(module: str, /, **options: Any) -> dict[str, Any]:
-            found = dict(self._execute_module(f"lambdafs.cluster.{module}", options, task_vars=task_vars))
+            found = dict(self._execute_module(module, options, task_vars=task_vars))
             result["warnings"] += found.pop("warnings", [])
             result.update({key: found.pop(key) for key in ("ansible_facts", "deprecations") if key in found})
             found = {key: value for key, value in found.items() if key not in _REPEATED and not key.startswith("_")}

@@ -7,10 +7,11 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import redacted_result
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
+
+from ..module_utils.common.environment import isolated
+from ..module_utils.common.mixed_secrets import redacted_result
+from ..module_utils.common.redaction import Redactor
+from ..plugin_utils.secret_values import secrets_in
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
+from ..plugin_utils.tolerant_action import TolerantAction
 
 
 class ActionModule(TolerantAction):

@@ -8,13 +8,10 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.release import __version__
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._access import (
-    BecomeFailure,
-    python_problem,
-    uses_hosts,
-)
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
+
+from ..module_utils.common.failure_text import failure_text
+from ..module_utils.own_hosts.access import BecomeFailure, python_problem, uses_hosts
+from ..plugin_utils.tolerant_action import TolerantAction
 
 
 class ActionModule(TolerantAction):

@@ -10,22 +10,15 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import SETTINGS as PORTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems, tiers_by_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS, needed_paths
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
-    NO_CLOUD,
-    aws_settings,
-    given_problems,
-    scope_problems,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import shared_settings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION
+
+from ..module_utils.own_hosts.connections import SETTINGS as PORTS
+from ..module_utils.own_hosts.inventory import group_problems, tiers_by_host
+from ..module_utils.own_hosts.job import job_state_problems
+from ..module_utils.own_hosts.obstacles import SETTINGS, needed_paths
+from ..module_utils.own_hosts.settings import NO_CLOUD, aws_settings, given_problems, scope_problems
+from ..module_utils.settings.paths import local_path
+from ..plugin_utils.given_settings import given, setting_defaults
+from ..plugin_utils.role_options import ROLES, read_role_options
 
 _OF_EACH_HOST = ("private_ip_address", "lambdafs_index", "ndb_datanode_data_device", *SETTINGS, *PORTS)
 _SPEC = {
@@ -51,11 +44,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         problems = [*_cloud_problems(hostvars, ["localhost", *tiers])]
         problems = problems or [*scope_problems(options["scope"]["playbook"], options["scope"]["tags"])]
         if not problems and not options["is_repeated"]:
-            sources, exists = variables["ansible_inventory_sources"], Path(options["directory"], HOSTS_FILE).exists()
-            problems, result["warnings"] = shared_settings(
-                self._loader, COLLECTION, sources, is_own=True, is_deployed=exists
-            )
-            problems = problems or [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
+            problems = [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
             if "awx_job_id" in variables:
                 mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace")
                 problems += job_state_problems(Path(options["directory"]).resolve(), mounts)

@@ -9,25 +9,20 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import (
-    connection_tests,
-    port_problems,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._down import down_tiers, needed_tiers, without
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._logins import login_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import defaults, fixed_settings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
-    firewall_plan,
-    firewall_setting_problems,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import HEADER, OWNER_FILE, RECORD_FILE
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
+
+from ..module_utils.own_hosts.connections import connection_tests, port_problems
+from ..module_utils.own_hosts.datanode_size import datanode_memory_mb
+from ..module_utils.own_hosts.down import down_tiers, needed_tiers, without
+from ..module_utils.own_hosts.firewall_plan import firewall_plan, firewall_setting_problems
+from ..module_utils.own_hosts.listing import listing
+from ..module_utils.own_hosts.logins import login_problems
+from ..module_utils.own_hosts.network import parse_subnet
+from ..module_utils.own_hosts.plan import Plan
+from ..module_utils.own_hosts.record import HOSTS_FILE, Record, read_record
+from ..module_utils.own_hosts.settings import defaults, fixed_settings
+from ..module_utils.vms.installed import HEADER, OWNER_FILE, RECORD_FILE
+from ..plugin_utils.given_settings import given, setting_defaults
+from ..plugin_utils.plain_values import plain
 
 _SPEC = {
     "cluster_name": {"type": "str", "required": True},

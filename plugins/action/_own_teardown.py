@@ -7,8 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._teardown import SETTINGS
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
+
+from ..module_utils.own_teardown.teardown import SETTINGS
+from ..plugin_utils.given_settings import given, setting_defaults
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

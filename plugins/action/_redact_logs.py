@@ -8,9 +8,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import state_secrets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.log_redaction import redact_log
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing
+
+from ..module_utils.diagnostics.bundle import state_secrets
+from ..module_utils.diagnostics.log_redaction import redact_log
+from ..plugin_utils.secret_values import for_sharing
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

@@ -9,14 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_agent import configured_socket
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_config import (
-    CONFIG_FILE,
-    Access,
-    Vm,
-    ssh_config,
-)
+
+from ..module_utils.state.directory import write
+from ..module_utils.vms.ssh_agent import configured_socket
+from ..module_utils.vms.ssh_config import CONFIG_FILE, Access, Vm, ssh_config
 
 _SPEC = {
     "directory": {"type": "path", "required": True},

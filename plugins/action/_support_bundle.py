@@ -13,20 +13,16 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN, named_secrets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import (
-    archive,
-    bundle_files,
-    evidence_of,
-    state_secrets,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import public_settings
+
+from ..module_utils.common.advice import file_advice
+from ..module_utils.common.redaction import HIDDEN, named_secrets
+from ..module_utils.diagnostics.bundle import archive, bundle_files, evidence_of, state_secrets
+from ..module_utils.diagnostics.evidence import Evidence
+from ..module_utils.state.directory import write
+from ..plugin_utils.next_commands import public_settings
+from ..plugin_utils.plain_values import plain
+from ..plugin_utils.role_options import ROLES, read_role_options
+from ..plugin_utils.secret_values import secrets_in
 
 _SPEC = {
     "path": {"type": "path", "required": True},

@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.action.ndb_schema import SCRIPTS, read_directory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import read_scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.tables import without_own_tables
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
+from ..module_utils.ndb.schema.scripts import read_scripts
+from ..module_utils.teardown_losses.tables import without_own_tables
+from ..plugin_utils.tolerant_action import TolerantAction
+from .ndb_schema import SCRIPTS, read_directory
 
 
 class ActionModule(TolerantAction):

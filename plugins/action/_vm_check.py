@@ -10,7 +10,8 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._host_check import COMMAND, findings
+
+from ..module_utils.vms.host_check import COMMAND, findings
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

@@ -10,20 +10,11 @@ from functools import partial
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
-    choose,
-    describe,
-    describe_newest,
-    read_catalog,
-    shares,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import verify
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore, Store
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import (
-    STORE_SPEC,
-    warn_of_damage,
-    with_store,
-)
+
+from ..module_utils.backup.catalog import choose, describe, describe_newest, read_catalog, shares
+from ..module_utils.backup.manifest import verify
+from ..module_utils.backup.store import BackupError, DirectoryStore, Store
+from ..plugin_utils.backup_action import STORE_SPEC, warn_of_damage, with_store
 
 _SPEC = STORE_SPEC | {
     "query": {"type": "str", "choices": ["list", "verify", "open"], "default": "list"},

@@ -10,9 +10,10 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._report_files import draw_report
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+
+from ..module_utils.experiment.figure import figure_problem
+from ..module_utils.experiment.file import ExperimentError
+from ..module_utils.experiment.report_files import draw_report
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types

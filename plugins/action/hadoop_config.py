@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import RedactingAction
+from ..plugin_utils.redacting_action import RedactingAction
 
 
 class ActionModule(RedactingAction):

@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
+
+from ..module_utils.common.advice import file_advice
+from ..plugin_utils.wait_action import WaitAction
 
 SCRIPTS = Path(__file__).resolve().parents[2] / "sql_scripts"
 KINDS = (".sql", ".sql.template")

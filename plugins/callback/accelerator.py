@@ -33,7 +33,8 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.callback import CallbackBase
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.switch import Accelerator, Unavailable
+
+from ..plugin_utils.accelerator.switch import Accelerator, Unavailable
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no types

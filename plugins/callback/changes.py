@@ -36,7 +36,8 @@ from typing import Any
 from ansible import constants, context
 from ansible.playbook import task_include
 from ansible.plugins.callback.default import CallbackModule as Default
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+
+from ..module_utils.common.advice import abridged
 
 _PAUSE = 30.0
 _ROUTINE_PAUSE = 600.0

@@ -81,9 +81,9 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         action = result.task.action
         if action == "ansible.builtin.set_fact" and not context.CLIARGS.get("check"):
             self._deployment = result.result.get("ansible_facts", {}).get(_FACT, self._deployment)
-        elif action == "lambdafs.cluster.aws_preflight_info":
+        elif action == "lambdafs.cluster._aws_preflight_info":
             self._passed_preflight |= not result.result.get("problems")
-        elif action == "lambdafs.cluster.aws_prices_info":
+        elif action == "lambdafs.cluster._aws_prices_info":
             self._prices = result.result.get("prices") or self._prices
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
@@ -106,7 +106,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         if deployment is None or os.getpid() != self._pid:
             return
         # Imported here so that a successful run does not pay for it
-        from ansible_collections.lambdafs.cluster.plugins.plugin_utils.failure_report import failure_report
+        from ..plugin_utils.failure_report import failure_report
 
         lines = failure_report(deployment, self._prices, self._passed_preflight, context.CLIARGS)
         if lines:

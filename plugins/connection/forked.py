@@ -40,7 +40,8 @@ options:
 
 from ansible.plugins.connection.local import Connection as Local
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.fork import can_fork, python_call, run_forked
+
+from ..plugin_utils.accelerator.fork import can_fork, python_call, run_forked
 
 # A fork imports the installed module, and one from a `library` directory exists only in its payload
 _FROM_LIBRARY = b"module_fqn='ansible.legacy."

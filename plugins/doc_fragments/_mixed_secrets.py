@@ -17,5 +17,4 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 0.9.0
 """

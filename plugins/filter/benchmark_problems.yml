@@ -13,7 +13,7 @@ DOCUMENTATION:
     system: {}
     settings: {}
   extends_documentation_fragment:
-    - lambdafs.cluster.benchmark
+    - lambdafs.cluster._benchmark
 
 EXAMPLES: |
   - name: Check a benchmark

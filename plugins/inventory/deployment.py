@@ -55,38 +55,26 @@ from ansible.template import Templar
 from ansible.utils.vars import combine_vars, load_extra_vars
 from ansible.vars.plugins import get_vars_from_inventory_sources
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import (
-    SIZE,
-    remembered,
-    remembered_settings,
-    sizing_tags,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import (
-    may_default_to_aws,
-    unchosen_inventory_problem,
-)
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
-    COLLECTION,
-    CONNECTION_SETTINGS,
-    hidden_settings,
-    stray_arguments,
-)
+
+from ..module_utils.aws.deployment.kinds import Owner
+from ..module_utils.aws.sizing.tags import SIZE, remembered, remembered_settings, sizing_tags
+from ..module_utils.eks.nodes import NODE_COMPONENTS
+from ..module_utils.settings.blanks import blank_problem
+from ..module_utils.settings.paths import local_path
+from ..module_utils.software.tags import software_tags
+from ..plugin_utils.aws_environment import profile_problem
+from ..plugin_utils.inventory_errors import query_problem, unreadable_file
+from ..plugin_utils.misplaced_settings import COLLECTION, CONNECTION_SETTINGS, hidden_settings, stray_arguments
+from ..plugin_utils.own_inventories import unchosen_inventory_problem
+from ..plugin_utils.remembered_sizing import read_sizing
 
 DEFAULTS = Path(__file__).resolve().parents[2] / "roles" / "settings" / "defaults" / "main.yml"
 _VARS = DEFAULTS.parents[1] / "vars" / "main.yml"
 FINDER = "amazon.aws.aws_ec2"
 LEFT_OUT = ("left_out", "without_sql_node")
-"""Groups that playbooks/vms.yml fills, and that plays exclude."""
+"""Groups that playbooks/plays/vms.yml fills, and that plays exclude."""
 _RESIZED = ("resizing", "growing")
-"""Groups that playbooks/_resize.yml fills."""
+"""Groups that playbooks/plays/resize.yml fills."""
 IDENTITY = {"cluster_name": "lambdafs_cluster_name", "project": "lambdafs_project", "region": "lambdafs_region"}
 
 
@@ -142,9 +130,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         given = self._given_settings(path)
         variables = combine_vars(defaults, given)
         settings = _Settings(loader=loader, variables=variables)
-        unchosen = unchosen_inventory_problem(COLLECTION, path, sys.argv[1:], os.environ)
-        if unchosen and not may_default_to_aws(COLLECTION, _state_dir(settings), sys.argv[1:]):
-            _reject(unchosen)
+        _reject(unchosen_inventory_problem(COLLECTION, path, sys.argv[1:], os.environ))
         if _value(settings, "lambdafs_cloud") != "aws":
             raise AnsibleParserError(
                 f"lambdafs_cloud is {_value(settings, 'lambdafs_cloud')!r}, expected aws with {path}, which queries "
@@ -158,9 +144,6 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
             _reject(profile_problem(os.environ))
         finder.templar = settings
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])
-        if unchosen:
-            _reject("" if inventory.groups["aws_ec2"].get_hosts() else unchosen)
-            self.display.warning(f"This run is for AWS. {unchosen}")
         inventory.set_variable("all", "__lambdafs_inventory", {**sought, "path": path})
         settings.available_variables = variables  # the finder has left those of a host there
         sizing, tags = self._sizing(finder, sought, defaults, _state_dir(settings))

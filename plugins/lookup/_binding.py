@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _binding
-version_added: 0.10.0
 short_description: A template that binds a connection variable to its host (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.

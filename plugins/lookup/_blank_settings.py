@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _blank_settings
-version_added: 0.5.0
 short_description: Blank settings that need a value (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.
@@ -30,7 +29,8 @@ _raw:
 from typing import Any
 
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
+
+from ..plugin_utils.blank_settings import blank_settings
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _bound_value
-version_added: 0.10.0
 short_description: A variable as a task on its own host evaluates it (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _default_region
-version_added: 0.3.0
 short_description: The region that the AWS CLI would use (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.
@@ -32,7 +31,8 @@ from typing import Any
 
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import default_region
+
+from ..plugin_utils.aws_environment import default_region
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,13 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _experiment_settings
-version_added: 0.10.0
 short_description: The settings that repeat an experiment (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.
 options:
   definition:
-    description: The definition that M(lambdafs.cluster.experiment_info) returns.
+    description: The definition that M(lambdafs.cluster._experiment_info) returns.
     type: dict
     required: true
 author:
@@ -36,17 +35,15 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.shared_settings import (
-    settings_file,
-    shared_names,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import Secret
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import encrypted_names
+
+from ..module_utils.common.secret_parts import Secret
+from ..module_utils.experiment.shared_settings import settings_file, shared_names
+from ..module_utils.settings.upstream import SETTINGS
+from ..plugin_utils.misplaced_settings import encrypted_names
+from ..plugin_utils.operator_settings import OperatorSettings
+from ..plugin_utils.plain_values import plain
+from ..plugin_utils.role_options import ROLES, read_role_options
+from ..plugin_utils.secret_values import for_sharing
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _redacted
-version_added: 0.9.0
 short_description: A value without the secrets of the host's settings (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.
@@ -35,7 +34,8 @@ _raw:
 from typing import Any
 
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing
+
+from ..plugin_utils.secret_values import for_sharing
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _unbound_variables
-version_added: 0.10.0
 short_description: Connection variables that are wrong in a delegated task (internal)
 description:
   - This lookup is internal to the collection's roles and may change in any release.
@@ -34,7 +33,8 @@ from typing import Any
 
 from ansible import constants, context
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import unbound_variables
+
+from ..plugin_utils.connection_variables import unbound_variables
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

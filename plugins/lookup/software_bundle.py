@@ -45,8 +45,9 @@ from typing import Any
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import vanished_bundle
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError, read_bundle
+
+from ..module_utils.software.bundle import BundleError, read_bundle
+from ..module_utils.software.selection import vanished_bundle
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _apt_packages
 short_description: Internal. Install missing packages, or check that APT can
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - If a package is missing, it first updates the package lists. A source that fails is only a warning as long as the
     others have the packages.
   - Unlike M(ansible.builtin.apt), it reports APT's own errors, and uses the proxy in C(/etc/environment).
@@ -37,17 +35,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Install Java beside the default Java
-  lambdafs.cluster._apt_packages:
-    packages: [openjdk-8-jdk-headless]
-    keep_default_java: true
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 import signal
 from contextlib import nullcontext
@@ -56,10 +47,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._apt import Apt, AptError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import default_held
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import proxy_variables
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.apt import Apt, AptError
+from ..module_utils.vms.java_default import default_held
+from ..module_utils.vms.proxy import proxy_variables
 
 _ENVIRONMENT = {"LC_ALL": "C", "DEBIAN_FRONTEND": "noninteractive", "DEBIAN_PRIORITY": "critical"}
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aws_retry
 short_description: Internal. Run an AWS module, and repeat it while AWS does not know a new resource
-version_added: 0.9.0
 description:
   - AWS is eventually consistent, so a module can fail on a resource that it or an earlier task has just created. This
     action repeats the module for two minutes.
@@ -18,7 +17,6 @@ description:
   - A VPC or an internet gateway without an ID, and an Elastic IP, are created by C(lambdafs.cluster._ec2_create). The
     result for a new gateway or address has only its ID.
   - All other options, the result, and the support for check mode and diff mode, are those of the module.
-  - This action is internal to the collection's roles and may change in any release.
 options:
   module:
     description: Fully qualified name of the module.
@@ -27,18 +25,12 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Allocate one Elastic IP
-  lambdafs.cluster._aws_retry:
-    module: amazon.aws.ec2_eip
-    in_vpc: true
-    tags: {Cluster: lambdafs, Project: LambdaFS, Name: lambdafs-nat}
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""

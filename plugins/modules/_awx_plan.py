@@ -9,9 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _awx_plan
 short_description: Internal. Plan the objects of a deployment in AWX
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Collects the settings and credentials for the jobs, and compares them with AWX. The result contains secrets.
 options:
   organization:
@@ -66,32 +64,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Plan the objects in AWX
-  lambdafs.cluster._awx_plan:
-    organization: lambdafs
-    name: lambdafs
-    project_url: https://git.example/lambdafs.cluster.git
-    image: registry.example/lambdafs-ee:1
-    access_key: ""
-    secret_key: ""
-    private_file: ~/.ssh/id_ed25519
-    public_file: ~/.ssh/id_ed25519.pub
-    overrides: {}
-    named_credentials: {aws: production}
-    schedules: {}
-    templates: [{name: site}]
-  register: plan
-  no_log: true
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problems:
-  description: A message for each reason why the jobs could not work.
-  type: list
-  elements: str
-  returned: always
-"""
+# The result:
+#   problems: A message for each reason why the jobs could not work.

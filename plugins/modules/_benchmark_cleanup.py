@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _benchmark_cleanup
 short_description: Internal. Remove the run directory of a benchmark
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Deletes the files that a benchmark writes, and the directory if it is then empty.
 options:
   path:
@@ -23,29 +21,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Remove the run directory
-  lambdafs.cluster._benchmark_cleanup:
-    path: /var/tmp/lambdafs-benchmark
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-paths:
-  description: The deleted files and directories.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   paths: The deleted files and directories.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._run_directory import plan_removal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, apply_and_exit
+
+from ..module_utils.benchmark.run_directory import plan_removal
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.edits import Edit, apply_and_exit
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _benchmark_cpu
 short_description: Internal. Sample the CPU use of a VM
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Starts a sampler in a transient systemd unit, or stops it and returns its samples.
   - Also postpones unattended upgrades, which would use the CPU and can replace Java.
 options:
@@ -41,43 +39,27 @@ attributes:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Start to sample the CPU use
-  lambdafs.cluster._benchmark_cpu:
-    state: started
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-may_upgrade:
-  description: Whether unattended upgrades could not be postponed.
-  returned: failure
-  type: bool
-percent:
-  description: The CPU use during O(periods), or null without a sample.
-  returned: if O(state=stopped)
-  type: int
-sampled_seconds:
-  description: How much of O(periods) the samples cover.
-  returned: if O(state=stopped)
-  type: float
-vcpus:
-  description: Number of the VM's processors.
-  returned: if O(state=stopped)
-  type: int
-"""
+# The result:
+#   may_upgrade (failure): Whether unattended upgrades could not be postponed.
+#   percent (if `state=stopped`): The CPU use during `periods`, or null without a sample.
+#   sampled_seconds (if `state=stopped`): How much of `periods` the samples cover.
+#   vcpus (if `state=stopped`): Number of the VM's processors.
 
 import os
 import sys
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import cpu_use_in, start, stop
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.upgrade_pause import pause_upgrades
-from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
+
+from ..module_utils.benchmark.cpu_sampler import cpu_use_in, start, stop
+from ..module_utils.benchmark.upgrade_pause import pause_upgrades
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.transient_unit import UnitError
 
 
 @reports_errors

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _data_volume
-version_added: 0.6.0
 short_description: Internal. Prepare directories for their move to a VM's data volume
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Returns the disk of the volume and the bind mounts that are missing, and copies what those would hide to the volume,
     which must be mounted. A directory that is in use stays where it is, with a warning.
 author:
@@ -25,31 +23,17 @@ options:
     type: dict
     required: true
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Copy ZooKeeper's data to the data volume
-  lambdafs.cluster._data_volume:
-    attachments: "{{ ec2_block_device_mappings }}"
-    directories:
-      /data/zookeeper: zookeeper.service
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import DATA_DEVICE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import mount_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._data_volume import (
-    LABEL,
-    OPTIONS,
-    Host,
-    find_device,
-    plan_mounts,
-    prepare,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.tiers import DATA_DEVICE
+from ..module_utils.ndb.data_volume import mount_of
+from ..module_utils.vms.data_volume import LABEL, OPTIONS, Host, find_device, plan_mounts, prepare
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deadline
 short_description: Internal. Plan, move, report or remove the deadline of a deployment
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - M(community.aws.stepfunctions_state_machine_execution) cannot find the running executions, or move a deadline while
     another task runs.
 options:
@@ -53,28 +51,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Read the deadline
-  lambdafs.cluster._deadline:
-    region: us-east-1
-    cluster_name: lambdafs
-    operation: report
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._module import perform
+
+from ..module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.deadline.module import perform
 
 ARGUMENT_SPEC = {
     **OWNER_SPEC,

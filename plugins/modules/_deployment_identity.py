@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_identity
 short_description: Internal. Check that a state directory belongs to a deployment
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Compares the account, region, project and name with those recorded in the directory, and fails if they differ.
   - Records them in a directory without a record if the deployment exists. Fails if it does not exist, but the
     directory holds the state of a deployment. Writing the record is not reported as a change.
@@ -43,57 +41,30 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Check that the state directory belongs to this deployment
-  lambdafs.cluster._deployment_identity:
-    region: us-east-1
-    cluster_name: lambdafs
-    directory: ~/.local/state/lambdafs/lambdafs
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-identity:
-  description: The C(account), C(region), C(project) and C(cluster_name).
-  returned: unless O(offline=true)
-  type: dict
-text:
-  description: The same for a message.
-  returned: unless O(offline=true)
-  type: str
-directory:
-  description: The state directory.
-  returned: unless O(offline=true)
-  type: str
-origin:
-  description: Account, region and project, which distinguish deployments of one name.
-  returned: unless O(offline=true)
-  type: str
-is_first:
-  description: Whether AWS was queried.
-  returned: unless O(offline=true)
-  type: bool
-is_rejected:
-  description: Distinguishes a mismatch from a failure to query AWS.
-  returned: if the directory or the environment is rejected
-  type: bool
-was_seen:
-  description: Whether the directory had a record, or the deployment was found.
-  returned: unless O(offline=true)
-  type: bool
-"""
+# The result:
+#   identity (unless `offline=true`): The `account`, `region`, `project` and `cluster_name`.
+#   text (unless `offline=true`): The same for a message.
+#   directory (unless `offline=true`): The state directory.
+#   origin (unless `offline=true`): Account, region and project, which distinguish deployments of one name.
+#   is_first (unless `offline=true`): Whether AWS was queried.
+#   is_rejected (if the directory or the environment is rejected): Distinguishes a mismatch from a failure to query AWS.
+#   was_seen (unless `offline=true`): Whether the directory had a record, or the deployment was found.
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
+
+from ..module_utils.aws.deployment.kinds import OWNER_SPEC
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.state.identity_check import check_identity
 
 ARGUMENT_SPEC = {
     **OWNER_SPEC,

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_operation
 short_description: Internal. Record in AWS that an operation has started or finished
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Writes the tags C(Unfinished:OPERATION) of the deployment's security group, which is not reported as a change.
   - Does nothing if the group does not exist, and only warns if it would get more than the 50 tags that EC2 allows.
 options:
@@ -29,30 +27,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment._records
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment._records
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Record that the upgrade of NDB has started
-  lambdafs.cluster._deployment_operation:
-    region: us-east-1
-    store: {cluster_name: lambdafs, group_name: lambda-fs-security-group}
-    state: started
-    operations:
-      upgrade: [ndb]
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_record import record_operations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.state.operation_record import record_operations
+from ..module_utils.state.records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {
     **RECORDS_SPEC,

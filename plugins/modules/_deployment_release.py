@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_release
 short_description: Internal. Check and record the release that configures a deployment
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Fails if the tag C(Release:lambdafs.cluster) of the deployment's security group names a newer release.
   - Updates that tag if the run configures the deployment.
 options:
@@ -18,7 +16,7 @@ options:
     type: str
     required: true
   scope:
-    description: The result of M(lambdafs.cluster.validate_scope) for the playbook.
+    description: The result of M(lambdafs.cluster._validate_scope) for the playbook.
     type: dict
     required: true
   confirm_downgrade:
@@ -28,38 +26,25 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment._records
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment._records
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Check and record the release
-  lambdafs.cluster._deployment_release:
-    region: us-east-1
-    store: {cluster_name: lambdafs, group_name: lambda-fs-security-group}
-    release: 0.6.0
-    scope: {playbook: site, tags: [all], is_complete: true}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-resources:
-  description: The C(security_groups) of the deployment, as M(lambdafs.cluster.aws_deployment_info) lists them.
-  returned: success
-  type: dict
-pending_tags:
-  description: The tags to create the security group with.
-  returned: if the group does not exist
-  type: dict
-"""
+# The result:
+#   resources: The `security_groups` of the deployment, as `aws_deployment_info` lists them.
+#   pending_tags (if the group does not exist): The tags to create the security group with.
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._release import check_release
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.state.records import RECORDS_SPEC
+from ..module_utils.state.release import check_release
 
 ARGUMENT_SPEC = {
     **RECORDS_SPEC,

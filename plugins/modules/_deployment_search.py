@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_search
 short_description: Internal. Report a deployment that does not exist, with the others in its region
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Does nothing if any resource has the tags of the deployment.
 options:
   required:
@@ -19,28 +17,22 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.deployment.eks_cluster
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._deployment.eks_cluster
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Check that the deployment exists
-  lambdafs.cluster._deployment_search:
-    region: us-east-1
-    cluster_name: lambdafs
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._search import search_deployment
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+
+from ..module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+from ..module_utils.aws.deployment.search import search_deployment
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {**OWNER_SPEC, **EKS_SPEC, "required": {"type": "bool", "default": True}}
 

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_software
 short_description: Internal. Record the software of a deployment in AWS
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Writes the tags C(Software:NAME) of the deployment's security group, and does nothing if there is no such group.
   - A new source with the same checksum is recorded, but not reported as a change.
 options:
@@ -24,28 +22,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment._records
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment._records
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Record the software bundle
-  lambdafs.cluster._deployment_software:
-    region: us-east-1
-    store: {cluster_name: lambdafs, group_name: lambda-fs-security-group}
-    files: "{{ lookup('lambdafs.cluster.software_bundle', '~/lambdafs-software') }}"
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._record import record_software
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.software.record import record_software
+from ..module_utils.state.records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {
     **RECORDS_SPEC,

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _deployment_tags
 short_description: Internal. Update the tags of all resources of a deployment
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Sets O(tags), and removes the other tags whose names the security group's tags C(UserTags:N) list. All others stay.
   - Does nothing if the group does not exist.
 options:
@@ -28,32 +26,23 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.deployment.eks_cluster
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._deployment.eks_cluster
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Update the tags of all resources
-  lambdafs.cluster._deployment_tags:
-    region: us-east-1
-    cluster_name: lambdafs
-    group_name: lambda-fs-security-group
-    tags:
-      Grant: "2027"
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync import sync_tags
+
+from ..module_utils.aws.deployment.kinds import EKS_SPEC
+from ..module_utils.aws.deployment.own_group import GROUP_SPEC
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.retagging.sync import sync_tags
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _directories_check
-version_added: 0.7.0
 short_description: Internal. Check the directories that the settings of a service name
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Fails if the service cannot reach a directory, or would take over one that others use. Changes nothing.
 author:
   - lambdafs.cluster developers (@lambdafs)
@@ -59,34 +57,18 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Check ZooKeeper's data directory
-  lambdafs.cluster._directories_check:
-    directories:
-      - {setting: zookeeper_data_dir, path: /data/zookeeper, markers: [version-2]}
-    user: zookeeper
-    group: zookeeper
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-owned:
-  description: The directories that are given to O(user).
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   owned: The directories that are given to `user`.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
-    KINDS,
-    Directory,
-    Service,
-    directory_problems,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.directories import KINDS, Directory, Service, directory_problems
 
 
 @reports_errors

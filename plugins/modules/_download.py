@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _download
 short_description: Internal. Download a file through the host's proxy
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Unlike M(ansible.builtin.get_url), it finds the proxy in APT's configuration and in C(/etc/environment), and never
     reports the URL.
 options:
@@ -22,7 +20,7 @@ options:
     type: str
     required: true
   dest:
-    description: The file to write. Without it, the module returns RV(content).
+    description: The file to write. Without it, the module returns C(content).
     type: path
   checksum:
     description: The checksum of O(dest), as C(ALGORITHM:DIGITS). A file that has it is not downloaded again.
@@ -35,27 +33,18 @@ author:
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
   - ansible.builtin.files
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Fetch the repository's key
-  lambdafs.cluster._download:
-    url: "{{ ndb_common_apt_key }}"
-    setting: ndb_common_apt_key
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-content:
-  description: The text of the file; empty if the server has no such file.
-  returned: success, without O(dest)
-  type: str
-"""
+# The result:
+#   content (success, without `dest`): The text of the file; empty if the server has no such file.
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._download import download
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import without_secrets
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.mixed_secrets import MixedSecretsModule, hide
+from ..module_utils.vms.download import download
+from ..module_utils.vms.proxy import without_secrets
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _driver_leftovers
 short_description: Internal. Delete the files of a driver, client or NameNode outside the deployment's directories
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - With O(home), it deletes the files there, and must run as that user. Otherwise it deletes those that root wrote.
 options:
   home:
@@ -31,32 +29,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Delete the shell profile and the link to helm
-  lambdafs.cluster._driver_leftovers:
-    links: {/usr/local/bin/helm: /opt/helm-lambdafs/helm}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-paths:
-  description: The deleted files and directories.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   paths: The deleted files and directories.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import (
-    home_leftovers,
-    host_leftovers,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply_and_exit
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.leftovers import home_leftovers, host_leftovers
+from ..module_utils.vms.edits import apply_and_exit
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ec2_create
 short_description: Internal. Create exactly one VPC, internet gateway or Elastic IP
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - After a server error or a lost response, it looks for the resource by its tags before it repeats the request.
   - C(lambdafs.cluster._aws_retry) runs it for a resource that does not exist yet.
 options:
@@ -43,25 +41,17 @@ extends_documentation_fragment:
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Allocate an Elastic IP
-  lambdafs.cluster._ec2_create:
-    type: elastic-ip
-    tags: {Cluster: lambdafs, Project: LambdaFS, Name: lambdafs-nat}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-id:
-  description: The ID of the new resource. Empty if none was created.
-  returned: success
-  type: str
-"""
+# The result:
+#   id: The ID of the new resource. Empty if none was created.
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.single_creation import KINDS, create
+
+from ..module_utils.aws.request_advice import request_advice
+from ..module_utils.aws.single_creation import KINDS, create
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
     "type": {"type": "str", "choices": list(KINDS), "required": True},

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ec2_public_access
 short_description: Internal. Check that VPC Block Public Access lets new instances reach the internet
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - It fails if instances with public addresses would be blocked, and warns if others might be.
 options:
   vpc_id:
@@ -26,25 +24,18 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Check VPC Block Public Access
-  lambdafs.cluster._ec2_public_access:
-    region: us-east-1
-    vpc_id: vpc-0123456789abcdef0
-    public_subnet_ids: [subnet-0123456789abcdef0]
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.public_access import check_public_access
+
+from ..module_utils.aws.checks.public_access import check_public_access
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
     "vpc_id": {"type": "str", "default": ""},

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ec2_volumes
 short_description: Internal. Modify EBS volumes
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - A volume that EC2 cannot modify yet, because of its earlier modifications, is returned and is no failure.
   - M(amazon.aws.ec2_vol) fails for such a volume, and amazon.aws has no module that reads the progress of a
     modification, from which this one computes when to retry.
@@ -22,30 +20,22 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Modify the volumes
-  lambdafs.cluster._ec2_volumes:
-    region: us-east-1
-    volumes: "{{ plan.modify }}"
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-deferred:
-  description: A message with the time to retry, by the ID of each volume that was not modified.
-  returned: success
-  type: dict
-"""
+# The result:
+#   deferred: A message with the time to retry, by the ID of each volume that was not modified.
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_modification import modify_volumes
+
+from ..module_utils.aws.compute.volume_modification import modify_volumes
+from ..module_utils.common.failure_message import reports_errors
 
 
 @reports_errors

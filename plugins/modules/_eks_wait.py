@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _eks_wait
 short_description: Internal. Wait for the node groups, nodes and add-ons of an EKS cluster
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Fails before the timeout if EKS, a node group's Auto Scaling group or the pods of an add-on report a cause that does
     not pass by itself.
   - In check mode, it only reads the node groups.
@@ -35,34 +33,23 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.eks
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._eks
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
 """
 
-EXAMPLES = r"""
-- name: Wait until a node group is active
-  lambdafs.cluster._eks_wait:
-    region: us-east-1
-    cluster_name: lambda-fs-eks-cluster
-    nodegroups: [core-nodes]
-    timeout: 1800
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-nodegroups:
-  description: The node groups, as M(lambdafs.cluster.eks_nodegroup_info) lists them.
-  returned: success
-  type: list
-  elements: dict
-"""
+# The result:
+#   nodegroups: The node groups, as `eks_nodegroup_info` lists them.
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._readiness import await_readiness
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.readiness import await_readiness
 
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},

@@ -7,9 +7,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _experiment_progress
 short_description: Internal. Print the result of a run and the progress of its experiment
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
+  - The line has the time left, if it can be forecast.
 options:
   folder:
     description: The experiment's directory.
@@ -37,20 +36,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Report a run
-  lambdafs.cluster._experiment_progress:
-    folder: "{{ planned.folder }}"
-    run: "{{ planned.plan.systems.lambdafs.sizes[0].runs[0] }}"
-    sizes: [[1767225600, {client_lambdafs: 0, client_hopsfs: 0, namenode_hopsfs: 0}]]
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-left:
-  description: The number of runs that have no result yet.
-  returned: success
-  type: int
-"""
+# The result:
+#   left: The number of runs that have no result yet.

@@ -7,10 +7,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _experiment_summaries
 short_description: Internal. Reduce the logs and samples of an experiment's runs to summaries
-version_added: 0.10.0
 description:
   - Writes C(summary.json) into the directory of each valid run that has none.
-  - This module is internal to the collection's roles and may change in any release.
 options:
   folder:
     description: The experiment's directory.
@@ -19,14 +17,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 attributes:
   diff_mode:
     support: none
 """
 
-EXAMPLES = r"""
-- name: Summarize the run that has ended
-  lambdafs.cluster._experiment_summaries:
-    folder: "{{ planned.folder }}"
-"""
+EXAMPLES = "\n# Internal\n"

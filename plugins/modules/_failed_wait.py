@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _failed_wait
 short_description: Internal. Fail with the decisive lines of a service's log
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Always fails, also if the host is unreachable.
 options:
   unit:
@@ -24,31 +22,19 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Fail with the decisive lines of a service's log
-  lambdafs.cluster._failed_wait:
-    unit: zookeeper
-    failure: ensemble not synced within 60 s
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-quote:
-  description: The lines of the log, which the action plugin adds to the message.
-  returned: success
-  type: str
-"""
+# The result:
+#   quote: The lines of the log, which the action plugin adds to the message.
 
 import time
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import (
-    journal_command,
-    quote_journal,
-)
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.diagnostics.journal import journal_command, quote_journal
 
 
 @reports_errors

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _hadoop_build_info
-version_added: 0.3.0
 short_description: Internal. Identify the build of Hadoop on a VM
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Returns the checksum of Hadoop's own jars, the jars that contain the client, and how the installation differs from
     the selected one.
 author:
@@ -39,29 +37,18 @@ options:
     description: A jar whose checksum is returned too.
     type: path
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Identify the build of Hadoop
-  lambdafs.cluster._hadoop_build_info:
-    system: lambdafs
-  register: build
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import (
-    compare_build,
-    describe_build,
-    library_checksums,
-    shaded_libraries,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.hadoop_build import compare_build, describe_build, library_checksums, shaded_libraries
+from ..module_utils.file_system.hadoop_vm import configured_home
 
 
 @reports_errors

@@ -6,9 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _hadoop_client_key
 short_description: Internal. Give a λFS client the key that the NameNodes require
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Run it as root. It sets C(serverless.openwhisk.auth) in the C(hdfs-site.xml) of the Hadoop that the host uses, and
     gives that file the permissions of C(ndb-config.properties). A host that was never configured is left unchanged.
 options:
@@ -19,22 +17,17 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Write the key
-  lambdafs.cluster._hadoop_client_key:
-    key: "{{ namenode_key }}"
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.client_key import write_key
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.client_key import write_key
+from ..module_utils.file_system.hadoop_config import ConfigError
+from ..module_utils.file_system.hadoop_vm import configured_home
 
 
 @reports_errors

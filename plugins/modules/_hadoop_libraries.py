@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _hadoop_libraries
 short_description: Internal. Check that a host can load the native libraries of Hadoop and Java
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - It fails if NDB's client library, or a library of Java that Hadoop loads, links to something that the host lacks.
     It warns about the other libraries in Hadoop's C(lib/native), which are optional.
 options:
@@ -37,34 +35,20 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Check the native libraries of a new Hadoop
-  lambdafs.cluster._hadoop_libraries:
-    hadoop_home: /opt/hadoop-hopsfs
-    library_path: [/opt/hadoop-hopsfs/lib/native]
-    links: {/opt/hadoop-hopsfs: /opt/hadoop-hopsfs-0123456789ab}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-checked:
-  description: The libraries that were checked.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   checked: The libraries that were checked.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.native_libraries import (
-    added_directories,
-    behind_links,
-    inspect,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.native_libraries import added_directories, behind_links, inspect
 
 
 @reports_errors

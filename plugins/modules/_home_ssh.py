@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _home_ssh
 short_description: Internal. Manage the deployment's entries in a user's SSH directory
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Run it as the user. Unlike M(ansible.posix.authorized_key), it preserves every other byte of the files.
 options:
   home:
@@ -35,34 +33,22 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Revoke a key
-  lambdafs.cluster._home_ssh:
-    home: /users/alice
-    revoke: ["{{ lookup('ansible.builtin.file', 'vm_ssh_key.pub') }}"]
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-paths:
-  description: The files that were changed or deleted.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   paths: The files that were changed or deleted.
 
 from itertools import chain
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home_ssh import (
-    authorization_edits,
-    login_edits,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply_and_exit
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.home_ssh import authorization_edits, login_edits
+from ..module_utils.vms.edits import apply_and_exit
 
 
 @reports_errors

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _hopsfs_workspace
-version_added: 0.3.0
 short_description: Internal. Manage the directory in which an experiment works
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - It runs on a driver, and fails without a change if the directory holds something that no experiment created.
 author:
   - lambdafs.cluster developers (@lambdafs)
@@ -43,36 +41,16 @@ options:
     default: ""
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Discard what the previous run wrote
-  lambdafs.cluster._hopsfs_workspace:
-    path: /benchmark/experiment.lambdafs
-    state: reset
-    environment: {HADOOP_HOME: /opt/hadoop, HADOOP_CONF_DIR: /opt/hadoop/etc/hadoop}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-inodes:
-  description: Number of inodes in the whole file system afterwards.
-  returned: success
-  type: int
-free_bytes:
-  description: Data memory that one replica of new rows can use in NDB.
-  returned: success
-  type: int
-unused_path:
-  description: A path that no NameNode has cached, and that the next reset deletes.
-  returned: success
-  type: str
-directories:
-  description: The tree for writing runs.
-  returned: if O(state=new)
-  type: list
-  elements: str
-"""
+# The result:
+#   inodes: Number of inodes in the whole file system afterwards.
+#   free_bytes: Data memory that one replica of new rows can use in NDB.
+#   unused_path: A path that no NameNode has cached, and that the next reset deletes.
+#   directories (if `state=new`): The tree for writing runs.
 
 from collections.abc import Sequence
 from functools import partial
@@ -80,24 +58,16 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
-    Workspace,
-    WorkspaceError,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
-    WrongConfig,
-    read_database_config,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, run_logged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_free_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    SqlError,
-    require_pymysql,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.file_lock import one_at_a_time
+from ..module_utils.common.logged_program import CannotStart, run_logged
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.file_system.hopsfs_client_config import WrongConfig, read_database_config
+from ..module_utils.file_system.inodes import Inodes
+from ..module_utils.file_system.workspace import Workspace, WorkspaceError
+from ..module_utils.ndb.sql_connection import SqlError, require_pymysql
+from ..module_utils.ndb.usage import read_free_memory
 
 ARGUMENT_SPEC = {
     "path": {"type": "str", "required": True},

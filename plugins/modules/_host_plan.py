@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _host_plan
 short_description: Internal. Plan the work of a role on one host
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Evaluates the role's settings, inspects the host, and returns the plan. Changes nothing.
   - The plan's type is documented beside its function in C(module_utils).
   - The plan has secrets, so no callback gets it. An error shows no value from Ansible Vault and no secret
@@ -26,7 +24,7 @@ options:
   files:
     description:
       - The role's files by name, in the order in which they are written.
-      - Each has a C(path) and a C(template) or a file to C(copy), or is an entry for M(lambdafs.cluster.vm_files).
+      - Each has a C(path) and a C(template) or a file to C(copy), or is an entry for M(lambdafs.cluster._vm_files).
     type: dict
     default: {}
   inputs:
@@ -40,15 +38,7 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Plan the installation of NDB
-  lambdafs.cluster._host_plan:
-    name: ndb_common
-    inputs: {upgrading: false, peer_plans: [_ndb_common_plan]}
-  register: _ndb_common_plan
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _install_tree
 short_description: Internal. Move an unpacked archive into place, and record its files
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - If O(dest) exists, as after a teardown that has left a user's files there, it gets only the files that it lacks.
   - Nothing is moved if a file there differs from the archive's, or is further code. Other files cause a warning.
 options:
@@ -24,29 +22,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Move ZooKeeper into place
-  lambdafs.cluster._install_tree:
-    src: /opt/.lambdafs-zookeeper.new
-    dest: /opt/zookeeper
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problem:
-  description: Why nothing was moved, with the remedy; otherwise empty.
-  returned: success
-  type: str
-"""
+# The result:
+#   problem: Why nothing was moved, with the remedy; otherwise empty.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import find_leftovers, install_tree
+
+from ..module_utils.common.advice import abridged
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.software.tree import find_leftovers, install_tree
 
 
 @reports_errors

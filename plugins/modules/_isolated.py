@@ -9,13 +9,11 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _isolated
 short_description: Internal. Run a module without the operator's Helm and Git variables
-version_added: 0.2.0
 description:
   - Runs a module on the control node without variables such as E(HELM_DRIVER) and E(GIT_DIR), which the keyword
     C(environment) cannot remove. Variables for proxies, CA bundles and credentials are kept.
   - The result, and the support for check mode and diff mode, are those of the module. Its arguments are neither
     returned nor logged, and a failure shows no secret of a setting.
-  - This action is internal to the collection's roles and may change in any release.
 options:
   module:
     description: Fully qualified name of the module.
@@ -28,15 +26,9 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Read the Helm version
-  lambdafs.cluster._isolated:
-    module: ansible.builtin.command
-    arguments:
-      argv: [helm, version, --short]
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""

@@ -6,9 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _key_logins_info
 short_description: Internal. Find the logins for which the deployment has authorized its SSH key
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Run it as root. It reads the C(authorized_keys) of each local account as that account.
 options:
   recorded:
@@ -24,27 +22,18 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Find the logins that accept the key
-  lambdafs.cluster._key_logins_info:
-    recorded: [alice]
-    public_keys: ["{{ lookup('ansible.builtin.file', 'vm_ssh_key.pub') }}"]
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-logins:
-  description: Those of O(recorded) that exist, and the local accounts that have the deployment's line for a key.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   logins: Those of `recorded` that exist, and the local accounts that have the deployment's line for a key.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._key_logins import key_logins
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.key_logins import key_logins
 
 
 @reports_errors

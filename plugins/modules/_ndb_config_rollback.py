@@ -7,10 +7,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ndb_config_rollback
 short_description: Internal. Restore the previous parameters of NDB data nodes
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
-  - Takes the parameters from the copy that M(lambdafs.cluster.ndb_config) saved, and reloads the management server.
+  - Takes the parameters from the copy that M(lambdafs.cluster._ndb_config) saved, and reloads the management server.
     Does nothing without a copy.
 options:
   path:
@@ -36,35 +34,20 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Restore the previous parameters
-  lambdafs.cluster._ndb_config_rollback:
-    path: /etc/lambdafs-ndb/config.ini
-    host: 10.0.6.227
-    port: 1186
-    owner: ndb
-    group: ndb
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-content:
-  description: The content of the file.
-  returned: success
-  type: str
-undone:
-  description: The changes that were undone.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   content: The content of the file.
+#   undone: The changes that were undone.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_rollback import roll_back
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import Refused
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.config_earlier import Refused
+from ..module_utils.ndb.config_rollback import roll_back
 
 
 @reports_errors

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _ndb_marks_info
-version_added: 0.3.0
 short_description: Internal. Check an SQL node for an unfinished restore or password rotation
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Works whether or not the SQL node is installed or running. An unreachable host is a result, not a failure.
 author:
   - lambdafs.cluster developers (@lambdafs)
@@ -27,45 +25,27 @@ options:
     type: str
     required: true
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Check for an unfinished restore
-  lambdafs.cluster._ndb_marks_info:
-    account: user
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problem:
-  description: Why the host could not be inspected. The other values are then missing.
-  returned: if the host is unreachable, or the module cannot run there
-  type: str
-serves:
-  description: Whether the SQL node responded.
-  returned: success
-  type: bool
-restoring:
-  description: Whether a restore is running or was interrupted.
-  returned: success
-  type: bool
-note:
-  description: The note of that restore, which may be empty. It is null if it cannot be read.
-  returned: success
-  type: str
-old_password:
-  description: Whether the account also accepts its previous password.
-  returned: success
-  type: bool
-"""
+# The result:
+#   problem (if the host is unreachable, or the module cannot run there): Why the host could not be inspected. The other
+#     values are then missing.
+#   serves: Whether the SQL node responded.
+#   restoring: Whether a restore is running or was interrupted.
+#   note: The note of that restore, which may be empty. It is null if it cannot be read.
+#   old_password: Whether the account also accepts its previous password.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._marks import read_marks
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import PYMYSQL_ERROR, Login, SqlServer
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.marks import read_marks
+from ..module_utils.ndb.sql_connection import PYMYSQL_ERROR, Login, SqlServer
+from ..module_utils.ndb.sql_directory import sql_data_dir
 
 ARGUMENT_SPEC = {
     "login_socket": {"type": "path", "default": "/run/lambdafs-mysqld/mysqld.sock"},

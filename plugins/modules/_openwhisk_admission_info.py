@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_admission_info
 short_description: Internal. Find what a Kubernetes cluster would refuse during the installation of OpenWhisk
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Checks the node port and the DNS Service, and tries pods in a dry run.
   - Warns about the nodes' public addresses.
 options:
@@ -28,42 +26,22 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Check the cluster
-  lambdafs.cluster._openwhisk_admission_info:
-    kubeconfig: ~/.kube/config
-    namespace: openwhisk
-    release: owdev
-    values: {whisk: {ingress: {type: NodePort}}}
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problems:
-  description: One message for each obstacle.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   problems: One message for each obstacle.
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import (
-    admission_problems,
-    exposure,
-    network_findings,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.openwhisk.admission import admission_problems, exposure, network_findings
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

@@ -7,66 +7,34 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_cluster_info
 short_description: Internal. Check that a kubeconfig selects the cluster of a deployment
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - The UID of the namespace C(kube-system) identifies a cluster. Without a record of it, a deployment that has
     installed OpenWhisk accepts only a cluster that has its release.
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
   - lambdafs.cluster._openwhisk_deployment
 """
 
-EXAMPLES = r"""
-- name: Check the cluster
-  lambdafs.cluster._openwhisk_cluster_info:
-    kubeconfig: ~/.kube/config
-    namespace: openwhisk
-    release: owdev
-    directory: ~/.local/state/lambdafs/lambdafs/openwhisk
-    certificate: ~/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-record:
-  description: The C(path) and C(content) of the file that records this cluster. The module does not write it.
-  returned: success
-  type: dict
-dns:
-  description: The cluster's DNS Service with its namespace, or an empty string.
-  returned: success
-  type: str
-pool_memory_mb:
-  description: The size of an invoker's pool in the installed release, or V(0).
-  returned: success
-  type: int
-"""
+# The result:
+#   record: The `path` and `content` of the file that records this cluster. The module does not write it.
+#   dns: The cluster's DNS Service with its namespace, or an empty string.
+#   pool_memory_mb: The size of an invoker's pool in the installed release, or `0`.
 
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_facts import (
-    dns_service,
-    installed_pool_mb,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import (
-    RECORD,
-    Deployment,
-    identify,
-    require_free_secrets,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    DEPLOYMENT_OPTIONS,
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.openwhisk.cluster_facts import dns_service, installed_pool_mb
+from ..module_utils.openwhisk.identity import RECORD, Deployment, identify, require_free_secrets
+from ..module_utils.openwhisk.release_module import DEPLOYMENT_OPTIONS, RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_cpu_info
 short_description: Internal. Read the CPU time of the NameNodes' pods
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Queries the kubelets through the Kubernetes API.
 options:
   after:
@@ -19,35 +17,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Read the CPU time of the NameNodes
-  lambdafs.cluster._openwhisk_cpu_info:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    timeout: 30
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-pods:
-  description:
-    - By the name of a pod, its CPU limit in C(cores), and its C(node_address).
-    - If its kubelet has a counter for it, also the C(seconds) that it has used, and their C(time).
-  returned: success
-  type: dict
-"""
+# The result:
+#   pods: By the name of a pod, its CPU limit in `cores`, and its `node_address`. If its kubelet has a counter for it,
+#     also the `seconds` that it has used, and their `time`.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._pod_cpu import cpu_times
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.openwhisk.pod_cpu import cpu_times
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

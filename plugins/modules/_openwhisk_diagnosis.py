@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_diagnosis
 short_description: Internal. Fail with the state and logs of OpenWhisk's unhealthy pods
-version_added: 0.5.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - With O(failure), it always fails. Otherwise it waits for crashed containers, and fails if one does not recover.
 options:
   failure:
@@ -23,19 +21,11 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Check that no pod keeps crashing
-  lambdafs.cluster._openwhisk_diagnosis:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    log_dir: /home/ubuntu/logs
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""
 
@@ -43,14 +33,12 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import KubernetesError, Release
+from ..module_utils.helm.failure_report import report_failure
+from ..module_utils.helm.watch import Watch
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_diagnostics_info
 short_description: Internal. Collect the objects, events and logs of OpenWhisk's cluster
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - The result contains secrets, so the task must set C(no_log).
 options:
   max_bytes:
@@ -19,34 +17,20 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Collect the objects, events and logs of OpenWhisk's cluster
-  lambdafs.cluster._openwhisk_diagnostics_info:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    max_bytes: 1000000
-    timeout: 60
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-evidence:
-  description: The packed files, problems and secrets.
-  returned: success
-  type: str
-"""
+# The result:
+#   evidence: The packed files, problems and secrets.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import collect_cluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.diagnostics.cluster import collect_cluster
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

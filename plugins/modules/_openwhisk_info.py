@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_info
 short_description: Internal. Inspect the Kubernetes objects and the database of an OpenWhisk release
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - If the namespace is terminating, the module waits until it is deleted.
 options:
   node_group:
@@ -18,82 +16,31 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Inspect the release
-  lambdafs.cluster._openwhisk_info:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    node_group: invoker-nodes
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-has_namespace:
-  description: Whether the namespace exists.
-  returned: success
-  type: bool
-has_configuration:
-  description: Whether the Secret with the NameNode configuration exists.
-  returned: success
-  type: bool
-tls_sha256:
-  description: SHA-256 of the base64-encoded certificate and key in the TLS Secret.
-  returned: success
-  type: str
-jvm_options_sha256:
-  description: SHA-256 of the NameNodes' JVM options as one line.
-  returned: success
-  type: str
-services:
-  description: The Service of the API, if it exists.
-  returned: success
-  type: list
-  elements: dict
-unlabeled_nodes:
-  description: Nodes of O(node_group) without the label C(openwhisk-role).
-  returned: success
-  type: list
-  elements: str
-has_scheduler:
-  description: Whether the release runs OpenWhisk's scheduler.
-  returned: success
-  type: bool
-queue:
-  description: The C(concurrency) and the C(limits) that the queue enforces. Empty if the release has none.
-  returned: success
-  type: dict
-runtime_images:
-  description: The images of the invokers' runtimes.
-  returned: success
-  type: list
-  elements: str
-invokers_created:
-  description: The creation timestamps of the invokers' pods.
-  returned: success
-  type: list
-  elements: str
-database:
-  description: V(initialized), V(empty), or V(unknown) if CouchDB is external or does not respond.
-  returned: success
-  type: str
-needs_recovery:
-  description: Whether a pod is not ready or needs a restart.
-  returned: success
-  type: bool
-"""
+# The result:
+#   has_namespace: Whether the namespace exists.
+#   has_configuration: Whether the Secret with the NameNode configuration exists.
+#   tls_sha256: SHA-256 of the base64-encoded certificate and key in the TLS Secret.
+#   jvm_options_sha256: SHA-256 of the NameNodes' JVM options as one line.
+#   services: The Service of the API, if it exists.
+#   unlabeled_nodes: Nodes of `node_group` without the label `openwhisk-role`.
+#   has_scheduler: Whether the release runs OpenWhisk's scheduler.
+#   queue: The `concurrency` and the `limits` that the queue enforces. Empty if the release has none.
+#   runtime_images: The images of the invokers' runtimes.
+#   invokers_created: The creation timestamps of the invokers' pods.
+#   database: `initialized`, `empty`, or `unknown` if CouchDB is external or does not respond.
+#   needs_recovery: Whether a pod is not ready or needs a restart.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import inspect
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.openwhisk.inspection import inspect
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

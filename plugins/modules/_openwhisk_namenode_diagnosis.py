@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_namenode_diagnosis
 short_description: Internal. Fail with the exception of a NameNode that did not start
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Reads the kept logs, because OpenWhisk deletes the pod of a NameNode that fails.
   - With O(failure), it always fails. Otherwise it fails only if a log shows a failed start within O(timeout).
 options:
@@ -24,38 +22,24 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Fail if a NameNode has logged a failed start
-  lambdafs.cluster._openwhisk_namenode_diagnosis:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    since: 1767268800
-    timeout: 10
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import redacted_namenode_logs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.namenode_start import (
-    failed_start,
-    start_problem,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import KubernetesError, Release
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.common.polling import poll
+from ..module_utils.diagnostics.cluster import redacted_namenode_logs
+from ..module_utils.diagnostics.namenode_start import failed_start, start_problem
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 _MAX_BYTES = 2**24
 _READ_SECONDS = 60

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_namenode_logs
 short_description: Internal. Save the NameNodes' logs
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Writes one file without secrets for each pod, also for pods that are gone.
 options:
   max_bytes:
@@ -34,42 +32,25 @@ attributes:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Save the NameNodes' logs
-  lambdafs.cluster._openwhisk_namenode_logs:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    max_bytes: 1000000
-    timeout: 60
-    path: namenodes
-    since: "2026-01-01T12:00:00Z"
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problems:
-  description: What could not be read, and why.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   problems: What could not be read, and why.
 
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import save_namenode_logs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.diagnostics.cluster import save_namenode_logs
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

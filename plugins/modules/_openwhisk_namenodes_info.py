@@ -7,9 +7,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_namenodes_info
 short_description: Internal. Count the NameNodes of each deployment, and find pods that stayed pending
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
+  - Queries the Kubernetes API.
 options:
   prefix:
     description: Name of the actions without the deployment number.
@@ -21,43 +20,23 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Count the NameNodes
-  lambdafs.cluster._openwhisk_namenodes_info:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    timeout: 30
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-namenodes:
-  description: By the name of each action that the queue limits, its C(running) NameNodes and its C(limit).
-  returned: success
-  type: dict
-has_cache:
-  description: Whether the NameNodes' configuration turns their metadata cache on.
-  returned: success
-  type: bool
-stayed_pending:
-  description: The pods of actions that were pending for more than 40 seconds.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   namenodes: By the name of each action that the queue limits, its `running` NameNodes and its `limit`.
+#   has_cache: Whether the NameNodes' configuration turns their metadata cache on.
+#   stayed_pending: The pods of actions that were pending for more than 40 seconds.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import has_namenode_cache
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import namenode_counts, stayed_pending
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.openwhisk.inspection import has_namenode_cache
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
+from ..module_utils.openwhisk.scaling import namenode_counts, stayed_pending
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_recover
 short_description: Internal. Restart the OpenWhisk pods that do not recover by themselves
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Waits for etcd and CouchDB. Then restarts controllers, schedulers and invokers that are older than etcd, nginx if it
     is older than the controller's Service, and invokers that stay unhealthy.
   - Restarts nothing if the database is empty.
@@ -21,41 +19,24 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Restart the pods that need it
-  lambdafs.cluster._openwhisk_recover:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-database:
-  description: V(initialized), V(empty), or V(unknown) if CouchDB is external or does not respond.
-  returned: success
-  type: str
-restarted:
-  description: The pods that were restarted, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   database: `initialized`, `empty`, or `unknown` if CouchDB is external or does not respond.
+#   restarted: The pods that were restarted, or would be in check mode.
 
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import recover
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.openwhisk.recovery import recover
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

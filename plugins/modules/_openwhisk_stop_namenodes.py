@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_stop_namenodes
 short_description: Internal. Delete the pods of outdated NameNodes
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - A NameNode is outdated if it is older than its action, or if its deployment is surplus.
 options:
   prefix:
@@ -28,44 +26,24 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - lambdafs.cluster._openwhisk_release
 """
 
-EXAMPLES = r"""
-- name: Stop the NameNodes of deployment 10 and higher
-  lambdafs.cluster._openwhisk_stop_namenodes:
-    kubeconfig: /home/ubuntu/.kube/config
-    namespace: openwhisk
-    release: owdev
-    prefix: namenode
-    count: 10
-    timeout: 300
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-stopped:
-  description: The pods that were deleted, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-cutoffs:
-  description: The option of the same name for C(_zookeeper_namenodes_wait).
-  returned: success
-  type: list
-  elements: float
-"""
+# The result:
+#   stopped: The pods that were deleted, or would be in check mode.
+#   cutoffs: The option of the same name for `_zookeeper_namenodes_wait`.
 
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import stop_outdated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    RELEASE_OPTIONS,
-    run_on_release,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.openwhisk.namenode_pods import stop_outdated
+from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _openwhisk_uninstall
 short_description: Internal. Remove a deployment from a Kubernetes cluster that the user runs
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - If the release has the keys of the state directory, deletes its objects, the pods of its actions, and the NameNodes'
     logs on the nodes. Deletes the namespace if the deployment has created it and it holds nothing else.
   - Fails for another cluster than the deployment's. The recorded namespace and release override the options.
@@ -21,51 +19,29 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
   - lambdafs.cluster._openwhisk_release
   - lambdafs.cluster._openwhisk_deployment
 """
 
-EXAMPLES = r"""
-- name: Remove OpenWhisk
-  lambdafs.cluster._openwhisk_uninstall:
-    kubeconfig: ~/.kube/config
-    namespace: openwhisk
-    release: owdev
-    directory: ~/.local/state/lambdafs/lambdafs/openwhisk
-    certificate: ~/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
-    log_keeper: "{{ daemon_set }}"
-    timeout: 600
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-removed:
-  description: What was removed, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-remaining:
-  description: What stays, each with the reason.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   removed: What was removed, or would be in check mode.
+#   remaining: What stays, each with the reason.
 
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
-    DEPLOYMENT_OPTIONS,
-    RELEASE_OPTIONS,
-    run_on_release,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._uninstall import Removal, uninstall
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.openwhisk.identity import RECORD, Deployment, identify
+from ..module_utils.openwhisk.release_module import DEPLOYMENT_OPTIONS, RELEASE_OPTIONS, run_on_release
+from ..module_utils.openwhisk.uninstall import Removal, uninstall
+from ..module_utils.state.directory import write
 
 
 @reports_errors

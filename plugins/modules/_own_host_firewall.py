@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_host_firewall
 short_description: Internal. Close the deployment's ports on one of the user's own machines
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Manages the nftables table C(inet lambdafs), its file C(/etc/lambdafs/firewall.nft), and the unit that loads it.
 options:
   host:
@@ -68,51 +66,24 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Close ZooKeeper's port
-  lambdafs.cluster._own_host_firewall:
-    host: "{{ inventory_hostname }}"
-    state: present
-    table:
-      members: {hosts: [10.10.1.1, 10.10.1.2]}
-      tcp: [2181]
-    unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall.service.j2') }}"
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-is_pending:
-  description: Whether the task has changed the host, or in check mode would. C(changed_when) does not affect it.
-  returned: success
-  type: bool
-needs_package:
-  description: Whether nftables has to be installed first.
-  returned: if O(state=present)
-  type: bool
-problems:
-  description: The connected clients that the host's first table would refuse.
-  returned: if O(state=present)
-  type: list
-  elements: str
-drift:
-  description: How the firewall fell short of the options before this task.
-  returned: if O(state=present)
-  type: list
-  elements: str
-refusals:
-  description: The addresses that the firewall has refused.
-  returned: if O(state=present)
-  type: list
-  elements: str
-"""
+# The result:
+#   is_pending: Whether the task has changed the host, or in check mode would. `changed_when` does not affect it.
+#   needs_package (if `state=present`): Whether nftables has to be installed first.
+#   problems (if `state=present`): The connected clients that the host's first table would refuse.
+#   drift (if `state=present`): How the firewall fell short of the options before this task.
+#   refusals (if `state=present`): The addresses that the firewall has refused.
 
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_service import Firewall
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.own_hosts.firewall_service import Firewall
 
 _TABLE = {
     "members": {"type": "dict", "default": {}},

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_host_ports
 short_description: Internal. Test the connections between the user's own machines
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Runs as the login user, and writes no file. An unreachable host is a result, not a failure.
 options:
   state:
@@ -37,39 +35,23 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Connect to ZooKeeper's port on another host
-  lambdafs.cluster._own_host_ports:
-    state: connected
-    address: 10.10.1.1
-    targets: [{host: node2, address: 10.10.1.2, port: 2181}]
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problem:
-  description: Why the step could not run. The other values are then missing.
-  returned: if the host is unreachable, or the module fails there
-  type: str
-ports:
-  description: The ports that the background process listens on, or has listened on until now.
-  returned: unless O(state=connected)
-  type: list
-  elements: int
-failures:
-  description: The targets that accept no connection, each with C(is_refused).
-  returned: if O(state=connected)
-  type: list
-  elements: dict
-"""
+# The result:
+#   problem (if the host is unreachable, or the module fails there): Why the step could not run. The other values are
+#     then missing.
+#   ports (unless `state=connected`): The ports that the background process listens on, or has listened on until now.
+#   failures (if `state=connected`): The targets that accept no connection, each with `is_refused`.
 
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._port_test import close, connect, listen
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.own_hosts.port_test import close, connect, listen
 
 _SPEC: dict[str, dict[str, Any]] = {
     "state": {"type": "str", "choices": ["listening", "connected", "closed"], "required": True},

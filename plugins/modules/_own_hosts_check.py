@@ -7,13 +7,11 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_hosts_check
 short_description: Internal. Check the playbook, inventory and settings for the user's own machines
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Fails for playbooks, tags and settings that are only for AWS, and for groups that cannot form a deployment.
 options:
   scope:
-    description: The result of M(lambdafs.cluster.validate_scope) for the playbook.
+    description: The result of M(lambdafs.cluster._validate_scope) for the playbook.
     type: dict
     required: true
   directory:
@@ -27,27 +25,12 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Check the inventory and the settings
-  lambdafs.cluster._own_hosts_check:
-    scope: {playbook: site, tags: [all]}
-    directory: ~/.local/state/lambdafs/lambdafs
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-settings:
-  description: For each host of the deployment, the settings that name its address, index, ports and directories.
-  returned: success
-  type: dict
-storage:
-  description: For each data node, the device or the directory that would hold its data.
-  returned: success
-  type: dict
-paths:
-  description: For each host, the files and directories that its tiers would write.
-  returned: success
-  type: dict
-"""
+# The result:
+#   settings: For each host of the deployment, the settings that name its address, index, ports and directories.
+#   storage: For each data node, the device or the directory that would hold its data.
+#   paths: For each host, the files and directories that its tiers would write.

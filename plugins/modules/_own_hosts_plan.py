@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_hosts_plan
 short_description: Internal. Derive addresses, IDs and settings from the user's own machines
-version_added: 0.6.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Changes nothing. A host that was not reached keeps what the state directory records about it.
 options:
   cluster_name:
@@ -61,75 +59,22 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Derive addresses, IDs and settings
-  lambdafs.cluster._own_hosts_plan:
-    cluster_name: lambdafs
-    playbook: site
-    directory: ~/.local/state/lambdafs/lambdafs
-    settings: "{{ checked.settings }}"
-    found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': 'inspected'}) }}"
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-hosts:
-  description: The address, login, host keys and indexes of each host.
-  returned: success
-  type: dict
-settings:
-  description: The settings to apply to each host of the play.
-  returned: success
-  type: dict
-listing:
-  description: The hosts, as M(lambdafs.cluster.aws_deployment_info) lists instances.
-  returned: success
-  type: dict
-problems:
-  description: The reasons not to change any host.
-  returned: success
-  type: list
-  elements: str
-absent:
-  description: The recorded hosts that the inventory does not list.
-  returned: success
-  type: list
-  elements: str
-connections:
-  description: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
-  returned: success
-  type: dict
-firewall:
-  description: The hosts' addresses and ports for their firewalls, and the addresses that those may not admit yet.
-  returned: success
-  type: dict
-marks:
-  description: The mark of each host that has one of the deployment.
-  returned: success
-  type: dict
-missing:
-  description: The recorded hosts that were not reached.
-  returned: success
-  type: list
-  elements: str
-origin:
-  description: What tells the backups of this deployment from those of others with its name.
-  returned: success
-  type: str
-undeployed:
-  description: The hosts with a tier that C(site.yml) has not set up, and that the playbook needs.
-  returned: success
-  type: list
-  elements: str
-down:
-  description: For each other host, the tiers that C(site.yml) has not set up. They count as down.
-  returned: success
-  type: dict
-used:
-  description: The hosts of the inventory's tiers, without those whose tiers all count as down.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   hosts: The address, login, host keys and indexes of each host.
+#   settings: The settings to apply to each host of the play.
+#   listing: The hosts, as `aws_deployment_info` lists instances.
+#   problems: The reasons not to change any host.
+#   absent: The recorded hosts that the inventory does not list.
+#   connections: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
+#   firewall: The hosts' addresses and ports for their firewalls, and the addresses that those may not admit yet.
+#   marks: The mark of each host that has one of the deployment.
+#   missing: The recorded hosts that were not reached.
+#   origin: What tells the backups of this deployment from those of others with its name.
+#   undeployed: The hosts with a tier that `site.yml` has not set up, and that the playbook needs.
+#   down: For each other host, the tiers that `site.yml` has not set up. They count as down.
+#   used: The hosts of the inventory's tiers, without those whose tiers all count as down.

@@ -6,62 +6,31 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_recovery_info
 short_description: Internal. Read the IDs and secrets of a deployment on one of the user's own machines
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Run it as root, and with C(no_log), because it returns secrets. What the host lacks is empty.
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Read the IDs and secrets
-  lambdafs.cluster._own_recovery_info:
-  no_log: true
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-ids:
-  description: The ID of each server, by its group.
-  returned: success
-  type: dict
-has_hadoop:
-  description: Whether Hadoop is configured.
-  returned: success
-  type: bool
-server_addresses:
-  description: The addresses in the configurations of ZooKeeper and NDB.
-  returned: success
-  type: list
-  elements: str
-user:
-  description: The login that the deployment has given its files to.
-  returned: success
-  type: str
-ndb_password:
-  description: The password in Hadoop's configuration.
-  returned: success
-  type: str
-ssh_key:
-  description: A driver's private key.
-  returned: success
-  type: str
-ssh_public_key:
-  description: Its public key.
-  returned: success
-  type: str
-api_key:
-  description: OpenWhisk's system key.
-  returned: success
-  type: str
-"""
+# The result:
+#   ids: The ID of each server, by its group.
+#   has_hadoop: Whether Hadoop is configured.
+#   server_addresses: The addresses in the configurations of ZooKeeper and NDB.
+#   user: The login that the deployment has given its files to.
+#   ndb_password: The password in Hadoop's configuration.
+#   ssh_key: A driver's private key.
+#   ssh_public_key: Its public key.
+#   api_key: OpenWhisk's system key.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery._host import read_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.own_recovery.host import read_host
+from ..module_utils.own_teardown.host import Host
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _own_teardown
 short_description: Internal. Remove a deployment from one of the user's own machines
-version_added: 0.7.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Changes only a host that has the deployment's mark, and deletes only what the deployment has recorded, and what
     its servers have written.
 options:
@@ -38,45 +36,23 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Remove the deployment from the host
-  lambdafs.cluster._own_teardown:
-    mark: lambdafs 0123456789abcdef0123456789abcdef
-    state: absent
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-owner:
-  description: The host's mark before the call, or an empty string.
-  returned: success
-  type: str
-is_ours:
-  description: Whether that is O(mark).
-  returned: success
-  type: bool
-hadoop_home:
-  description: The Hadoop that the host was configured to use, or an empty string.
-  returned: if the host is the deployment's
-  type: str
-removed:
-  description: The services and paths that were removed.
-  returned: success
-  type: list
-  elements: str
-remaining:
-  description: What stays, and why.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   owner: The host's mark before the call, or an empty string.
+#   is_ours: Whether that is `mark`.
+#   hadoop_home (if the host is the deployment's): The Hadoop that the host was configured to use, or an empty string.
+#   removed: The services and paths that were removed.
+#   remaining: What stays, and why.
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._teardown import tear_down
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.own_teardown.host import Host
+from ..module_utils.own_teardown.teardown import tear_down
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _program_output
 short_description: Internal. Return the output of a program that changes nothing
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Unlike the keyword C(environment), it puts no variable on a command line.
 options:
   argv:
@@ -25,25 +23,16 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Get the Hadoop version
-  lambdafs.cluster._program_output:
-    argv: [/opt/hadoop/bin/hdfs, version]
-    environment: {JAVA_HOME: /opt/jdk}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-stdout:
-  description: The standard output, without secrets.
-  returned: success
-  type: str
-"""
+# The result:
+#   stdout: The standard output, without secrets.
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
 
 
 @reports_errors

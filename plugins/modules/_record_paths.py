@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _record_paths
 short_description: Internal. Record paths that the next tasks create
-version_added: 0.8.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - C(teardown.yml) deletes them from the user's own machines. Existing paths are not recorded, and neither is anything
     on a host without a deployment's mark.
 options:
@@ -27,34 +25,21 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Record the pin of the MySQL packages
-  lambdafs.cluster._record_paths:
-    paths: [/etc/apt/preferences.d/lambdafs-ndb]
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-are_ours:
-  description: Whether none of the paths belongs to the owner of the host, because each is recorded or does not exist.
-  returned: success
-  type: bool
-"""
+# The result:
+#   are_ours: Whether none of the paths belongs to the owner of the host, because each is recorded or does not exist.
 
 import os
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
-    is_users_file,
-    read_installed,
-    real_path,
-    remember,
-    remember_checksum,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.installed import is_users_file, read_installed, real_path, remember, remember_checksum
 
 
 @reports_errors

@@ -9,9 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _redact_logs
 short_description: Internal. Remove the secrets from the logs that a benchmark has fetched
-version_added: 0.9.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Hides the secrets of the host's settings and of the state directory.
 options:
   path:
@@ -25,17 +23,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 attributes:
   diff_mode:
     support: none
 """
 
-EXAMPLES = r"""
-- name: Remove the secrets from the logs
-  lambdafs.cluster._redact_logs:
-    path: ~/.local/state/lambdafs/lambdafs/benchmarks/2026-11-29T100000Z-write
-    state_dir: ~/.local/state/lambdafs/lambdafs
-"""
-
-RETURN = r""" # """
+EXAMPLES = "\n# Internal\n"

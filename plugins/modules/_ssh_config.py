@@ -9,9 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ssh_config
 short_description: Internal. Write the SSH configuration for the VMs
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - The file is derived from the inventory, so writing it is not reported as a change.
 options:
   directory:
@@ -49,16 +47,9 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Write the SSH configuration for the VMs
-  lambdafs.cluster._ssh_config:
-    directory: ~/.local/state/lambdafs/lambdafs
-    connection: public
-    user: ubuntu
-    pinned: true
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""

@@ -9,9 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _support_bundle
 short_description: Internal. Write the support bundle
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Removes the secrets from the collected evidence, and writes it to one archive on the control node.
 options:
   path:
@@ -46,23 +44,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Write the support bundle
-  lambdafs.cluster._support_bundle:
-    path: support.tar.gz
-    state_dir: ~/.local/state/lambdafs/lambdafs
-    max_bytes: 1000000
-    registered: collected
-    status: {}
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-missing:
-  description: What could not be collected, and why.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   missing: What could not be collected, and why.

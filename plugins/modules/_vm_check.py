@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _vm_check
 short_description: Internal. Check a VM for full file systems and a shell that prints at login
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - An unreachable host has no findings. The tasks that need the host report it.
 options:
   fail:
@@ -19,18 +17,10 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Check that no file system is full
-  lambdafs.cluster._vm_check:
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problems:
-  description: The warnings.
-  returned: success
-  type: list
-  elements: str
-"""
+# The result:
+#   problems: The warnings.

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _vm_diagnostics_info
 short_description: Internal. Collect a VM's state, configuration and logs
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - The result contains secrets, so the task must set C(no_log).
 options:
   max_bytes:
@@ -31,28 +29,20 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Collect a VM's state, configuration and logs
-  lambdafs.cluster._vm_diagnostics_info:
-    max_bytes: 1000000
-    timeout: 60
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-evidence:
-  description: The packed files, problems and secrets.
-  returned: success
-  type: str
-"""
+# The result:
+#   evidence: The packed files, problems and secrets.
 
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._vm import collect_vm
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.diagnostics.vm import collect_vm
 
 
 @reports_errors

@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _whisk_namenode_probe
 short_description: Internal. Invoke one NameNode of λFS
-version_added: 0.10.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - Sends the operation C(prewarm) to a web action. A NameNode that does not start is a result, not a failure.
 options:
   api_host:
@@ -40,38 +38,24 @@ attributes:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
-EXAMPLES = r"""
-- name: Invoke a NameNode once
-  lambdafs.cluster._whisk_namenode_probe:
-    api_host: 10.0.1.20
-    ca_file: /etc/lambdafs/openwhisk.crt
-    key: "{{ key }}"
-    action: namenode0
-    timeout: 0
-"""
+EXAMPLES = "\n# Internal\n"
 
-RETURN = r"""
-problem:
-  description: What was returned in place of a NameNode's result; empty if nothing is wrong.
-  returned: success
-  type: str
-began:
-  description: Time of the first request, in seconds since 1970.
-  returned: success
-  type: float
-"""
+# The result:
+#   problem: What was returned in place of a NameNode's result; empty if nothing is wrong.
+#   began: Time of the first request, in seconds since 1970.
 
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_invocation import Caller
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Access, Client, parse_host, trust
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.survey import web_path
-from ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe import invoke
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.file_system.lambdafs_invocation import Caller
+from ..module_utils.openwhisk.client import Access, Client, parse_host, trust
+from ..module_utils.openwhisk.survey import web_path
+from ..module_utils.probes.lambdafs_probe import invoke
 
 # OpenWhisk itself responds after a minute, but the queue may hold the request before that
 _READ_SECONDS = 180

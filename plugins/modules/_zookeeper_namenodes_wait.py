@@ -7,9 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _zookeeper_namenodes_wait
 short_description: Internal. Wait until ZooKeeper has dropped stopped NameNodes
-version_added: 0.3.0
 description:
-  - This module is internal to the collection's roles and may change in any release.
   - In check mode, it does not wait.
 requirements:
   - kazoo
@@ -36,28 +34,19 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
-EXAMPLES = r"""
-- name: Wait for the sessions to expire
-  lambdafs.cluster._zookeeper_namenodes_wait:
-    hosts: 10.0.8.233:2181
-    prefix: namenode
-    cutoffs: "{{ stopped.cutoffs }}"
-"""
+EXAMPLES = "\n# Internal\n"
 
 RETURN = ""
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._namenodes import outdated_members
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
-    ConnectionFailed,
-    require_kazoo,
-    session,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.polling import poll
+from ..module_utils.zookeeper.kazoo import ConnectionFailed, require_kazoo, session
+from ..module_utils.zookeeper.namenodes import outdated_members
 
 
 @reports_errors

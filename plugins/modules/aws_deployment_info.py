@@ -82,9 +82,9 @@ options:
     default: []
     version_added: 0.6.0
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.deployment.eks_cluster
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._deployment.eks_cluster
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
@@ -142,13 +142,10 @@ total:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._info import deployment_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    EKS_SPEC,
-    KIND_NAMES,
-    OWNER_SPEC,
-)
+
+from ..module_utils.aws.deployment.info import deployment_info
+from ..module_utils.aws.deployment.kinds import EKS_SPEC, KIND_NAMES, OWNER_SPEC
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
     **OWNER_SPEC,

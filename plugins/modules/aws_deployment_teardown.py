@@ -37,9 +37,9 @@ options:
     type: int
     default: 1200
 extends_documentation_fragment:
-  - lambdafs.cluster.deployment
-  - lambdafs.cluster.deployment.eks_cluster
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._deployment
+  - lambdafs.cluster._deployment.eks_cluster
+  - lambdafs.cluster._attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
@@ -152,11 +152,12 @@ untagged_addresses:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import owner_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import STAGES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal import teardown
+
+from ..module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+from ..module_utils.aws.deployment.listing import owner_of
+from ..module_utils.aws.teardown.plan import STAGES
+from ..module_utils.aws.teardown.removal import teardown
+from ..module_utils.common.failure_message import reports_errors
 
 
 @reports_errors

@@ -35,8 +35,8 @@ options:
     elements: dict
     default: []
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.backup_store
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._backup_store
 """
 
 EXAMPLES = r"""

@@ -56,9 +56,9 @@ options:
     type: bool
     default: true
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.state
-  - lambdafs.cluster.eks
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._eks.state
+  - lambdafs.cluster._eks
+  - lambdafs.cluster._attributes
   - amazon.aws.tags
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -87,9 +87,9 @@ access_entry:
   type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import TYPES, ensure_entry
+from ..module_utils.common.aws_modules import run
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.access_entry import TYPES, ensure_entry
 
 POLICY_SPEC = {
     "policy_arn": {"type": "str", "required": True},

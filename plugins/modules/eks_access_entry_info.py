@@ -30,9 +30,9 @@ options:
     default: true
     version_added: 0.2.0
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.info
-  - lambdafs.cluster.eks
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._eks.info
+  - lambdafs.cluster._eks
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
@@ -80,9 +80,9 @@ access_entries:
       type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import list_entries
+from ..module_utils.common.aws_modules import run_info
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.access_entry import list_entries
 
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},

@@ -19,9 +19,9 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.info
-  - lambdafs.cluster.eks
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._eks.info
+  - lambdafs.cluster._eks
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
@@ -71,9 +71,9 @@ addons:
       type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import list_addons
+from ..module_utils.common.aws_modules import run_info
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.addon import list_addons
 
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},

@@ -64,10 +64,10 @@ options:
     type: bool
     default: true
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.state
-  - lambdafs.cluster.eks.replace_failed
-  - lambdafs.cluster.eks.wait
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._eks.state
+  - lambdafs.cluster._eks.replace_failed
+  - lambdafs.cluster._eks.wait
+  - lambdafs.cluster._attributes
   - amazon.aws.tags
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -112,14 +112,10 @@ cluster:
   type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import (
-    AUTHENTICATION_MODES,
-    LOG_TYPES,
-    ensure_cluster,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import wait_spec
+from ..module_utils.common.aws_modules import run
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.cluster import AUTHENTICATION_MODES, LOG_TYPES, ensure_cluster
+from ..module_utils.eks.common import wait_spec
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},

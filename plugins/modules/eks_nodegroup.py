@@ -104,11 +104,11 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.state
-  - lambdafs.cluster.eks.replace_failed
-  - lambdafs.cluster.eks
-  - lambdafs.cluster.eks.wait
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._eks.state
+  - lambdafs.cluster._eks.replace_failed
+  - lambdafs.cluster._eks
+  - lambdafs.cluster._eks.wait
+  - lambdafs.cluster._attributes
   - amazon.aws.tags
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -146,10 +146,11 @@ nodegroup:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import STATE_SPEC, TAG_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import wait_spec
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import EFFECTS, ensure_nodegroup
+
+from ..module_utils.common.aws_modules import STATE_SPEC, TAG_SPEC
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.eks.common import wait_spec
+from ..module_utils.eks.nodegroup import EFFECTS, ensure_nodegroup
 
 TAINT_SPEC = {
     "key": {"type": "str", "required": True, "no_log": False},

@@ -35,8 +35,8 @@ options:
     type: path
     required: true
 extends_documentation_fragment:
-  - lambdafs.cluster.prices
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._prices
+  - lambdafs.cluster._attributes
 """
 
 EXAMPLES = r"""

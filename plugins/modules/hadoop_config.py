@@ -65,7 +65,7 @@ options:
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
   - ansible.builtin.files
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
 EXAMPLES = r"""
@@ -96,14 +96,10 @@ files:
 """
 
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import (
-    ConfigError,
-    hide_secrets_of,
-    write_file,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import FORMATS
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.file_system.hadoop_config import ConfigError, hide_secrets_of, write_file
+from ..module_utils.file_system.hadoop_files import FORMATS
 
 
 @reports_errors

@@ -134,8 +134,7 @@ options:
   values:
     description:
       - Values of the release.
-      - The value C(lambdafsQueue), as P(lambdafs.cluster.openwhisk_values#filter) returns it, adds the NameNodes' queue
-        to OpenWhisk's chart.
+      - The value C(lambdafsQueue) of the role C(eks_openwhisk) adds the NameNodes' queue to OpenWhisk's chart.
     type: dict
     default: {}
   secret_values:
@@ -169,7 +168,7 @@ options:
     version_added: 0.5.0
 extends_documentation_fragment:
   - lambdafs.cluster._mixed_secrets
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
 EXAMPLES = r"""
@@ -231,16 +230,14 @@ from queue import SimpleQueue
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import named_secrets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import QUEUE_KEY, add_queue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
+
+from ..module_utils.common.environment import isolated
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import Release
+from ..module_utils.common.merging import merged
+from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.common.redaction import named_secrets
+from ..module_utils.helm.chart import (
     ChartError,
     ChartSource,
     JsonFile,
@@ -251,19 +248,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import
     title,
     with_images,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Target
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.cluster import KubernetesCluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.gateway_routes import close_gateway_routes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release import (
-    Outcome,
-    ReleaseFailed,
-    Wanted,
-    ensure,
-    remove,
-    with_chart,
-)
+from ..module_utils.helm.client import Helm, HelmError, Target
+from ..module_utils.helm.cluster import KubernetesCluster
+from ..module_utils.helm.gateway_routes import close_gateway_routes
+from ..module_utils.helm.images import Source
+from ..module_utils.helm.manifest import Replacement
+from ..module_utils.helm.plain_http import unpublish_http
+from ..module_utils.helm.release import Outcome, ReleaseFailed, Wanted, ensure, remove, with_chart
+from ..module_utils.helm.sidecar import QUEUE_KEY, add_queue
+from ..module_utils.helm.watch import Watch
 
 ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},

@@ -23,8 +23,8 @@ options:
   sql_ca: {}
   timeout: {}
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.driver_links
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._driver_links
 """
 
 EXAMPLES = r"""
@@ -45,9 +45,10 @@ faults:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import require_pymysql
-from ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe import probe_hopsfs
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.sql_connection import require_pymysql
+from ..module_utils.probes.lambdafs_probe import probe_hopsfs
 
 
 @reports_errors

@@ -34,8 +34,8 @@ options:
     type: list
     elements: str
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.state
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._eks.state
+  - lambdafs.cluster._attributes
   - amazon.aws.tags
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -59,9 +59,9 @@ provider:
   type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import ensure_provider
+from ..module_utils.aws.iam.oidc_provider import ensure_provider
+from ..module_utils.common.aws_modules import run
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
     "url": {"type": "str", "required": True},

@@ -19,8 +19,8 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - lambdafs.cluster.eks.info
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._eks.info
+  - lambdafs.cluster._attributes.info
   - amazon.aws.common.modules
   - amazon.aws.region.modules
   - amazon.aws.boto3
@@ -61,9 +61,9 @@ providers:
       type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import list_providers
+from ..module_utils.aws.iam.oidc_provider import list_providers
+from ..module_utils.common.aws_modules import run_info
+from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {"urls": {"type": "list", "elements": "str", "default": []}}
 

@@ -47,8 +47,8 @@ options:
     type: int
     default: 10
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.driver_links
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._driver_links
 """
 
 EXAMPLES = r"""
@@ -79,10 +79,11 @@ connections:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import require_pymysql
-from ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe import Wanted, probe
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import require_kazoo
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.sql_connection import require_pymysql
+from ..module_utils.probes.lambdafs_probe import Wanted, probe
+from ..module_utils.zookeeper.kazoo import require_kazoo
 
 
 @reports_errors

@@ -54,9 +54,9 @@ options:
     type: dict
     default: {}
 extends_documentation_fragment:
-  - lambdafs.cluster.detached_job
-  - lambdafs.cluster.attributes
-  - lambdafs.cluster.ndb_login
+  - lambdafs.cluster._detached_job
+  - lambdafs.cluster._attributes
+  - lambdafs.cluster._ndb_login
 attributes:
   diff_mode:
     support: none
@@ -121,29 +121,14 @@ from functools import partial
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_local_objects
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.backup import (
-    Refused,
-    abort,
-    as_result,
-    require_whole,
-    take,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_cluster, unmet_conditions
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
-    ManagementError,
-    parse_connectstring,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    LOGIN_CHOICE,
-    LOGIN_SPEC,
-    SqlError,
-    SqlServer,
-    login_of,
-    require_pymysql,
-)
+
+from ..module_utils.common.detached_job import JOB_SPEC, run_job
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.backup import Refused, abort, as_result, require_whole, take
+from ..module_utils.ndb.cluster_view import query_cluster, unmet_conditions
+from ..module_utils.ndb.management import ManagementError, parse_connectstring
+from ..module_utils.ndb.sql_connection import LOGIN_CHOICE, LOGIN_SPEC, SqlError, SqlServer, login_of, require_pymysql
+from ..module_utils.ndb.usage import read_local_objects
 
 _ANSWER_SECONDS = 10.0
 

@@ -50,8 +50,8 @@ options:
     type: float
     default: 5
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.ndb_login
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._ndb_login
 """
 
 EXAMPLES = r"""
@@ -143,8 +143,10 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import (
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.polling import poll
+from ..module_utils.ndb.cluster_view import (
     CONDITIONS,
     Cluster,
     Configurations,
@@ -153,21 +155,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view 
     query_configurations,
     wait_for,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
-    Address,
-    ManagementError,
-    parse_connectstring,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory import memory_by_node, with_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    LOGIN_CHOICE,
-    LOGIN_SPEC,
-    SqlError,
-    SqlServer,
-    login_of,
-    require_pymysql,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..module_utils.ndb.management import Address, ManagementError, parse_connectstring
+from ..module_utils.ndb.memory import memory_by_node, with_memory
+from ..module_utils.ndb.sql_connection import LOGIN_CHOICE, LOGIN_SPEC, SqlError, SqlServer, login_of, require_pymysql
 
 
 class _Answer(NamedTuple):

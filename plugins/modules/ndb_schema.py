@@ -79,10 +79,10 @@ options:
     type: float
     default: 30
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
-  - lambdafs.cluster.ndb_login
-  - lambdafs.cluster.ndb_database
-  - lambdafs.cluster.ndb_database.schema
+  - lambdafs.cluster._attributes
+  - lambdafs.cluster._ndb_login
+  - lambdafs.cluster._ndb_database
+  - lambdafs.cluster._ndb_database.schema
 """
 
 EXAMPLES = r"""
@@ -139,10 +139,10 @@ surplus:
   elements: str
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.module import run_schema
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.spec import SCRIPT_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import sql_module
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.schema.module import run_schema
+from ..module_utils.ndb.schema.spec import SCRIPT_SPEC
+from ..module_utils.ndb.sql_connection import sql_module
 
 
 @reports_errors

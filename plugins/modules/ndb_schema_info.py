@@ -37,10 +37,10 @@ options:
     type: bool
     default: true
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.ndb_login
-  - lambdafs.cluster.ndb_database
-  - lambdafs.cluster.ndb_database.schema
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._ndb_login
+  - lambdafs.cluster._ndb_database
+  - lambdafs.cluster._ndb_database.schema
 """
 
 EXAMPLES = r"""
@@ -115,10 +115,10 @@ lock:
 
 from dataclasses import asdict
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.module import run_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.spec import SCRIPT_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import sql_module
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.schema.module import run_info
+from ..module_utils.ndb.schema.spec import SCRIPT_SPEC
+from ..module_utils.ndb.sql_connection import sql_module
 
 
 @reports_errors

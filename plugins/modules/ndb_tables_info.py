@@ -23,8 +23,8 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.ndb_login
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._ndb_login
 """
 
 EXAMPLES = r"""
@@ -54,20 +54,9 @@ restoring:
 
 from dataclasses import asdict
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    SqlError,
-    SqlServer,
-    login_of,
-    require_pymysql,
-    sql_module,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
-    is_being_restored,
-    is_own,
-    read_content,
-    read_tables,
-)
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.ndb.sql_connection import SqlError, SqlServer, login_of, require_pymysql, sql_module
+from ..module_utils.ndb.tables import is_being_restored, is_own, read_content, read_tables
 
 
 @reports_errors

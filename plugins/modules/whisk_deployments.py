@@ -119,8 +119,8 @@ options:
     type: float
     default: 60
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
-  - lambdafs.cluster.whisk
+  - lambdafs.cluster._attributes
+  - lambdafs.cluster._whisk
 seealso:
   - module: lambdafs.cluster.whisk_deployments_info
 """
@@ -179,10 +179,11 @@ deployments:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.registration import register, result_of
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.openwhisk.client import WhiskError
+from ..module_utils.openwhisk.module import CONNECTION, client_of
+from ..module_utils.openwhisk.registration import register, result_of
 
 
 @reports_errors

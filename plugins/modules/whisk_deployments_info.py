@@ -37,8 +37,8 @@ options:
     type: int
     default: 8
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.whisk
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._whisk
 seealso:
   - module: lambdafs.cluster.whisk_deployments
 """
@@ -86,10 +86,11 @@ platform:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.survey import survey
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.openwhisk.client import WhiskError
+from ..module_utils.openwhisk.module import CONNECTION, client_of
+from ..module_utils.openwhisk.survey import survey
 
 
 @reports_errors

@@ -42,8 +42,8 @@ options:
     type: float
     default: 180
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
-  - lambdafs.cluster.whisk
+  - lambdafs.cluster._attributes.info
+  - lambdafs.cluster._whisk
 """
 
 EXAMPLES = r"""
@@ -72,11 +72,12 @@ probe:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.probe import run_probe
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.file_lock import one_at_a_time
+from ..module_utils.openwhisk.client import WhiskError
+from ..module_utils.openwhisk.module import CONNECTION, client_of
+from ..module_utils.openwhisk.probe import run_probe
 
 
 @reports_errors

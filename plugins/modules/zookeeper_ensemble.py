@@ -48,7 +48,7 @@ options:
     type: float
     default: 60
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
 EXAMPLES = r"""
@@ -85,27 +85,14 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
-    ConnectionFailed,
-    require_kazoo,
-    session,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import (
-    Member,
-    after,
-    parse_member,
-    plan_addition,
-    plan_removal,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.reconfiguration import (
-    ReconfigurationFailed,
-    read_membership,
-    reconfigure,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.zookeeper.kazoo import ConnectionFailed, require_kazoo, session
+from ..module_utils.zookeeper.members import Member, after, parse_member, plan_addition, plan_removal
+from ..module_utils.zookeeper.reconfiguration import ReconfigurationFailed, read_membership, reconfigure
 
 if TYPE_CHECKING:
-    from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.reconfiguration import Plan
+    from ..module_utils.zookeeper.reconfiguration import Plan
 
 
 def planner(values: Mapping[str, Any]) -> Plan:

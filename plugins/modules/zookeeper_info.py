@@ -55,7 +55,7 @@ options:
     type: float
     default: 3
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._attributes.info
 """
 
 EXAMPLES = r"""
@@ -120,14 +120,9 @@ met:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.view import (
-    CONDITIONS,
-    Address,
-    as_summary,
-    query_ensemble,
-    wait_for,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.zookeeper.view import CONDITIONS, Address, as_summary, query_ensemble, wait_for
 
 SERVER_SPEC = {
     "name": {"type": "str"},

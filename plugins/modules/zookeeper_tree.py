@@ -43,7 +43,7 @@ options:
     type: float
     default: 15
 extends_documentation_fragment:
-  - lambdafs.cluster.attributes
+  - lambdafs.cluster._attributes
 """
 
 EXAMPLES = r"""
@@ -75,20 +75,10 @@ wanted:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
-    ConnectionFailed,
-    require_kazoo,
-    session,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.tree import (
-    KazooTree,
-    LiveNameNodes,
-    TreePlan,
-    apply_plan,
-    make_plan,
-    wanted_paths,
-)
+
+from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.zookeeper.kazoo import ConnectionFailed, require_kazoo, session
+from ..module_utils.zookeeper.tree import KazooTree, LiveNameNodes, TreePlan, apply_plan, make_plan, wanted_paths
 
 
 def run(module: AnsibleModule) -> TreePlan:

@@ -14,9 +14,10 @@ from functools import cache
 from typing import Any
 
 from ansible.template import is_trusted_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import leaves
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._template_references import used_variables
+
+from ..module_utils.common.secret_parts import leaves
+from ..module_utils.common.tiers import ALL
+from .template_references import used_variables
 
 Variables = Mapping[str, Any]
 

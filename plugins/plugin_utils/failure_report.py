@@ -11,19 +11,16 @@ from typing import Any
 
 from ansible import constants
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import Charge, charges_of, costs_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Owner,
-    Resources,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands
+
+from ..module_utils.aws.account import Account, AwsCallError
+from ..module_utils.aws.costs import Charge, charges_of, costs_of
+from ..module_utils.aws.deployment.kinds import KINDS_BY_NAME, Owner, Resources
+from ..module_utils.aws.deployment.listing import list_kind
+from ..module_utils.aws.deployment.services import with_support
+from ..module_utils.aws.prices import Prices
+from ..module_utils.status.page import table
+from .aws_environment import profile_problem
+from .next_commands import next_commands
 
 try:
     from botocore.exceptions import BotoCoreError, ClientError

@@ -15,8 +15,9 @@ def query_problem(finder: Any, region: str, error: Exception) -> str:
     """Why the plugin amazon.aws.aws_ec2 failed. Region and credentials are diagnosed as the preflight does it."""
     # Imported here, so that the inventory plugin can report a missing amazon.aws
     from ansible_collections.amazon.aws.plugins.plugin_utils.botocore import get_aws_connection_info
-    from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
-    from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
+
+    from ..module_utils.aws.account import Account, AwsCallError
+    from ..module_utils.aws.request_advice import request_advice
 
     with suppress(Exception):  # a diagnosis that fails must not hide the error
         _region, endpoint_url, connection = get_aws_connection_info(finder)

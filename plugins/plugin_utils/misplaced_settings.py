@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -12,21 +13,20 @@ from typing import Any
 from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.parsing.vault import is_encrypted_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import kubernetes_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import NO_CLOUD
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import shared_settings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import (
-    SUFFIXES,
-    VariablesFile,
-    preferred_entry,
-    variables_files,
-    variables_in,
-)
+
+from ..module_utils.common.environment import kubernetes_problems
+from ..module_utils.own_hosts.settings import NO_CLOUD
+from ..module_utils.settings.paths import local_path
+from ..module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
+from .own_inventories import root_inventory_problem
+from .variable_files import SUFFIXES, VariablesFile, preferred_entry, variables_files, variables_in
 
 COLLECTION = Path(__file__).resolve().parents[2]
 INVENTORY = COLLECTION / "inventory" / "lambdafs.aws_ec2.yml"
 _ENDING_THE_BILL = ("status", "stop", "teardown")
+_PLAYBOOK_DIR = re.compile(r"{[{%].*\bplaybook_dir\b", re.DOTALL)
+_OUTPUT_DIRECTORIES = ("backup_location", "deployment_metrics_dir")
+"""A run creates these if they are missing, so a path that starts at the wrong directory would go unnoticed."""
 SETTINGS_PREFIX = "lambdafs_"
 CONNECTION_SETTINGS = (
     "lambdafs_bastion",
@@ -52,17 +52,16 @@ def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any) -> tu
         *stray_arguments(variables),
         *hidden_settings(loader, inventories),
         *misplaced_settings(loader, inventories, playbooks),
+        *settings_beside_the_playbooks(loader),
+        *paths_from_the_playbooks(variables),
     ]
-    warnings: list[str] = []
-    if not is_own and variables.get("__lambdafs_scope", {}).get("playbook") not in _ENDING_THE_BILL:
-        has_vms = bool(variables.get("groups", {}).get("aws_ec2"))
-        shared, warnings = shared_settings(loader, COLLECTION, inventories, is_own=False, is_deployed=has_vms)
-        problems += shared
+    is_in_checkout = any(Path(source).resolve().is_relative_to(COLLECTION) for source in inventories)
+    if is_in_checkout and (is_own or variables.get("__lambdafs_scope", {}).get("playbook") not in _ENDING_THE_BILL):
+        problems += filter(None, [root_inventory_problem(COLLECTION, inventories)])
     overrides = kubernetes_problems(os.environ)
     if overrides and boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False):
         problems += overrides
     return problems, [
-        *warnings,
         *partial_settings(loader, inventories, CONNECTION_SETTINGS),
         *_skipped_files(loader, inventories, playbooks),
         *_overridden_settings(loader, inventories),
@@ -73,6 +72,31 @@ def stray_arguments(variables: Mapping[str, Any]) -> Iterator[str]:
     """A message if `-e` has text outside an assignment, which Ansible stores in the variable `_raw_params`."""
     if stray := variables.get("_raw_params"):
         yield f"-e has {stray!r} outside of a value, expected name=value: remove the spaces, or quote the value"
+
+
+def settings_beside_the_playbooks(loader: Any) -> Iterator[str]:
+    """A message for each variables file in ``playbooks/``, which Ansible reads only for the plays of that directory."""
+    for file in _files(loader, [COLLECTION / "playbooks"]):
+        yield (
+            f"{file.path} would apply to only some plays, expected settings next to the inventory: move them into "
+            "group_vars/all/settings.yml, or into the inventory of your own machines"
+        )
+
+
+def paths_from_the_playbooks(variables: Mapping[str, Any]) -> Iterator[str]:
+    """A message for each setting whose path starts at the playbooks, which are in more than one directory."""
+    prefixes = ("ansible_", *_setting_prefixes())
+    for name, value in variables.items():
+        if name.startswith(prefixes) and isinstance(value, str) and _PLAYBOOK_DIR.search(value):
+            yield f"{name} uses playbook_dir, which differs between plays; expected an absolute path: set one"
+    for name in _OUTPUT_DIRECTORIES:
+        given = str(variables.get(name) or "")
+        beside = COLLECTION / "playbooks" / given
+        if given and beside.exists() and not Path(local_path(given)).exists():
+            yield (
+                f"{name} is {given}, which exists only in playbooks/; expected a path from the working directory: "
+                f"set it to {beside}"
+            )
 
 
 def partial_settings(loader: Any, inventories: Iterable[str], by_host: Collection[str]) -> Iterator[str]:
@@ -228,14 +252,18 @@ def _read_paths(loader: Any, directories: Iterable[Path]) -> set[Path]:
 
 def _unread(loader: Any, inventories: Iterable[str]) -> list[VariablesFile]:
     """The files that Ansible skips in the directories that it reads."""
-    directories = [*_directories(inventories), COLLECTION / "playbooks"]
+    directories = _directories(inventories)
     known = _read_paths(loader, directories)
     return [file for file in _files(loader, directories) if file.path.resolve() not in known]
 
 
 def _settings_in(loader: Any, path: Path) -> list[str]:
-    prefixes = (SETTINGS_PREFIX, *(f"{role.parent.name}_" for role in COLLECTION.glob("roles/*/defaults")))
+    prefixes = _setting_prefixes()
     return [name for name in variables_in(loader, path) or {} if str(name).startswith(prefixes)]
+
+
+def _setting_prefixes() -> tuple[str, ...]:
+    return (SETTINGS_PREFIX, *(f"{role.parent.name}_" for role in COLLECTION.glob("roles/*/defaults")))
 
 
 def _is_encrypted(path: Path) -> bool:

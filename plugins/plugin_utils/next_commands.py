@@ -16,10 +16,11 @@ from typing import Any
 import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import NAMES
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._awx_job import AwxJob, awx_job
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import own_inventories
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
+
+from ..module_utils.settings.upstream import NAMES
+from .awx_job import AwxJob, awx_job
+from .own_inventories import own_inventories
+from .role_options import ROLES, read_role_options
 
 Options = Mapping[str, Any]
 

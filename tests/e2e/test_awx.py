@@ -37,14 +37,14 @@ PROBED = (
     "eks_openwhisk_values",
 )
 PROBE_PLAYS = f"""
-- ansible.builtin.import_playbook: _scope.yml
+- ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope: {{playbook: probe}}
 - hosts: localhost
   gather_facts: false
   roles: [lambdafs.cluster.values]
   tasks:
-    - lambdafs.cluster.validate_settings:
+    - lambdafs.cluster._validate_settings:
     - ansible.builtin.set_stats:
         data:
           settings: "{{{{ dict(names | zip(query('ansible.builtin.vars', *names, default=''))) }}}}"

@@ -13,7 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.drill_marks import mark_of
 
 from tests.e2e.harness.faults import killed, outage, play_with_fault, unreachable
 from tests.e2e.harness.lab_under_test import wait_for

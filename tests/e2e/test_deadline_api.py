@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled, uninspected
 from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, running

@@ -14,7 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KINDS_BY_NAME, Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal as deployment_removal
 
 from lab.aws.api import LIMITED_KEY

@@ -38,7 +38,7 @@ from tests.e2e.services.writers import Writers
 from tests.ssh_agent import add_key
 
 SETTINGS = {"lambdafs_size": "trial", "lambdafs_zookeeper_count": 1}
-LAST_RELEASE = "1500f285"
+LAST_RELEASE = "164135a8"
 ROWS = 900
 EXCEPTION = "java.lang.IllegalStateException: serverless.my.knob"
 JVM_OPTION = "-Xss768k"
@@ -102,7 +102,9 @@ def key_in_agent(operator: Operator) -> dict[str, str]:
     return settings
 
 
-@pytest.fixture(params=[LAST_RELEASE, "8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba"])
+@pytest.fixture(
+    params=[LAST_RELEASE, "1500f285", "8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba"]
+)
 def earlier(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> object:
     """The contents of a deployment of that release, with files and a backup."""
     # The permission check of 0.2.0 fails against the IAM policy simulator

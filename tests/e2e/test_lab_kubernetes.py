@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.tls import client_context
 from botocore.exceptions import ClientError
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization

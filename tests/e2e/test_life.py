@@ -17,7 +17,7 @@ import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import NAMENODE_CACHE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import read_role_options
 
 from lab.machines import podman
 from tests.e2e.aws.addons import addon_states

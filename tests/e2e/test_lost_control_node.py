@@ -8,7 +8,7 @@ from __future__ import annotations
 import shutil
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import read_record
 
 from tests.e2e.harness.journals import failing
 

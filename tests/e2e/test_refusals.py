@@ -81,12 +81,12 @@ def test_wrong_settings_are_named_together(site: Site) -> None:
     assert [name for name in wrong.values() if name not in text] == []
 
 
-def test_settings_beside_the_playbooks_apply_and_can_use_playbook_dir(site: Site) -> None:
+def test_settings_beside_the_playbooks_are_rejected(site: Site) -> None:
     file = site.checkout / "playbooks/group_vars/all.yml"
     file.parent.mkdir()
-    file.write_text('lambdafs_ssh_private_key_file: "{{ playbook_dir }}/missing_key"\n', encoding="utf-8")
+    file.write_text("lambdafs_eks: false\n", encoding="utf-8")
     try:
-        assert str(site.checkout / "playbooks/missing_key") in refused(site)
+        assert str(file) in refused(site)
     finally:
         shutil.rmtree(file.parent)
 

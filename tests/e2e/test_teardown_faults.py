@@ -10,11 +10,11 @@ from types import SimpleNamespace
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _aws_calls
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment import listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import STAGES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common import aws_calls
 from botocore.exceptions import ClientError
 from moto import mock_aws
 
@@ -103,7 +103,7 @@ class Cloud:
 def cloud(monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
     monkeypatch.setattr(nat_gateways, "PENDING_SECONDS", 0)
-    for module in (listing, removal, _aws_calls):
+    for module in (listing, removal, aws_calls):
         monkeypatch.setattr(module, "THREADS", 1)  # moto is not thread-safe
     monkeypatch.setattr(removal, "POLL_INTERVAL", 0.05)
     monkeypatch.setattr(removal, "_STALE_SECONDS", 0.1)

@@ -9,7 +9,7 @@ import json
 import re
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.scaling import live_queue
 
 from tests.e2e.aws.resource_counts import account_summary
 from tests.e2e.aws.scaling import CLIENTS, group_sizes, running

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import boto3
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict as as_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync import sync_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging.sync import sync_tags
 
 from lab.aws.api import LIMITED_KEY
 from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled

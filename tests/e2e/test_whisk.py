@@ -19,9 +19,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Pieces, Retryable
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import client_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from lab.process import identify
 from tests.e2e.harness.site import program

@@ -20,9 +20,9 @@ from types import TracebackType
 from typing import Any
 
 import pymysql
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, query_cluster, wait_for
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 MANAGER = 1
 FIRST_DATA_NODE = 3

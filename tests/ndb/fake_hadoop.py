@@ -8,9 +8,9 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Wanted, migrate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from pymysql.constants import ER
 from pymysql.err import OperationalError
 

@@ -7,7 +7,7 @@ import subprocess
 import sys
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.modules import hopsfs_format
+from ansible_collections.lambdafs.cluster.plugins.modules import _hopsfs_format as hopsfs_format
 
 from tests.ndb.modules import run_module
 from tests.repository import ROOT

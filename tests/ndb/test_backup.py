@@ -10,26 +10,23 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import SPARE_BYTES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_files import SPARE_BYTES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, retry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.table_checksums import (
     LEGACY_VERSION,
     VERSION,
     read_checksum,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.usage import (
     read_memory,
     read_primary_rows,
     schema_objects,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, retry
-from ansible_collections.lambdafs.cluster.plugins.modules import (
-    ndb_backup,
-    ndb_restore_info,
-    ndb_restore_part,
-    ndb_tables,
-    ndb_tables_info,
-)
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_restore_info as ndb_restore_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_restore_part as ndb_restore_part
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_tables as ndb_tables
+from ansible_collections.lambdafs.cluster.plugins.modules import ndb_backup, ndb_tables_info
 
 from tests.ndb.cluster import NdbCluster
 from tests.ndb.modules import run_module

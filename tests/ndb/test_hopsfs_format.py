@@ -8,13 +8,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hopsfs_format as work
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Outcome, Wanted, migrate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import ADD_DEFAULT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.info import read_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.modules import hopsfs_format, hopsfs_namespace_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _hopsfs_format as hopsfs_format
+from ansible_collections.lambdafs.cluster.plugins.modules import _hopsfs_namespace_info as hopsfs_namespace_info
 
 from tests.ndb import format_run
 from tests.ndb.cluster import HOST, NdbCluster

@@ -11,7 +11,8 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError
-from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config_rollback, ndb_cluster_info, ndb_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config as ndb_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config_rollback, ndb_cluster_info
 
 from tests.ndb.cluster import MANAGER, NdbCluster, free_port, host_of
 from tests.ndb.modules import run_module

@@ -12,10 +12,11 @@ from typing import Any
 
 import pymysql
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import LOST
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_config, ndb_node_groups
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_errors import LOST
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config as ndb_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_node_groups as ndb_node_groups
 
 from tests.ndb.cluster import SQL_NODE, NdbCluster
 from tests.ndb.modules import run_module
@@ -102,7 +103,7 @@ def start_growing(ndb: NdbCluster) -> subprocess.Popen[bytes]:
     """The module in a separate process, which can be killed."""
     code = (
         "from tests.ndb.modules import run_module\n"
-        "from ansible_collections.lambdafs.cluster.plugins.modules import ndb_node_groups\n"
+        "from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_node_groups as ndb_node_groups\n"
         f"run_module(ndb_node_groups, **{grow_arguments(ndb)!r})\n"
     )
     path = {"PYTHONPATH": f"{ROOT}:{ROOT / 'collections'}"}

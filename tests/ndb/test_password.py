@@ -7,7 +7,7 @@ from typing import Any
 
 import pymysql
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_sql_password
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_sql_password as ndb_sql_password
 
 from tests.ndb.cluster import NdbCluster
 from tests.ndb.modules import run_module

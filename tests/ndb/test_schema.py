@@ -10,11 +10,12 @@ from contextlib import suppress
 from subprocess import Popen, TimeoutExpired
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import (
     Outcome,
     Refused,
     Wanted,
-    look,
+    current_plan,
     migrate,
     read_catalogue,
 )
@@ -28,7 +29,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     retry,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_probe import ProbeFailed, probe
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from tests.ndb import schema_rows, schema_run
 from tests.ndb.cluster import HOST, SQL_NODE, NdbCluster
@@ -72,7 +72,7 @@ def database(ndb: NdbCluster, request: pytest.FixtureRequest) -> Iterator[str]:
 def plan(login: Login, database: str, deployments: int) -> Plan:
     server = SqlServer(login)
     try:
-        return look(server, SCRIPTS, Wanted(database, deployments, patience=0))
+        return current_plan(server, SCRIPTS, Wanted(database, deployments, patience=0))
     finally:
         server.close()
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.drill_marks import mark_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Wanted, migrate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.units import SIGNATURES, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.host import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.host import inspect_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.tables import without_own_tables
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from contextlib import ExitStack, closing
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import INODE_BYTES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.capacity import INODE_BYTES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.inodes import Inodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.workspace import (
     MARKER,
     Workspace,
     WorkspaceError,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_free_memory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.usage import read_free_memory
 from pymysql import OperationalError
 from pymysql.constants import ER
 

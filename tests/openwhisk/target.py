@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from urllib.parse import quote, urlsplit
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 URL_VARIABLE = "LAMBDAFS_WHISK_URL"
 KEY_VARIABLE = "LAMBDAFS_WHISK_AUTH"

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from tests.repository import ROOT
+from tests.repository import PLAYBOOK_FILES, ROOT
 
 ENTRY_POINTS = sorted(
     set(re.findall(r"^\| `(?:playbooks/)?(\w+)\.yml` \|", (ROOT / "README.md").read_text("utf-8"), re.MULTILINE))
@@ -86,7 +86,7 @@ def tasks_of(playbook: Path, inherited: frozenset[str] = frozenset(), place: str
     for number, play in enumerate(_load(playbook)):
         if imported := play.get("ansible.builtin.import_playbook"):
             marked = {f"{condition} # import {place}/{number}" for condition in _conditions(play)}
-            yield from tasks_of(playbook.parent / imported, inherited | marked, f"{place}/{number}")
+            yield from tasks_of((playbook.parent / imported).resolve(), inherited | marked, f"{place}/{number}")
             continue
         yield from tasks_of_play(playbook, play, inherited)
 
@@ -102,7 +102,7 @@ def tasks_of_play(playbook: Path, play: dict[str, Any], inherited: frozenset[str
 def role_calls(playbook: Path) -> Iterator[tuple[Task, Path]]:
     """The task files of roles that the plays call directly, each after the task that calls it."""
     for task in tasks_of(playbook):
-        if task.file.parent == playbook.parent:
+        if task.file in PLAYBOOK_FILES:
             yield from ((task, file) for file in task.called if file.is_relative_to(ROOT / "roles"))
 
 

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import PORT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.haproxy import PORT
 
 from lab.files import exclusive
 from lab.kubernetes import packages

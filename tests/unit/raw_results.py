@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import register_builds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.builds import register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _report_files
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import register_builds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import report_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.builds import register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import key_of, read_results
@@ -50,4 +50,4 @@ def column(directory: Path, name: str) -> list[str]:
 def without_figures(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let reports have only their tables."""
     for name in ("files_of", "workload_images"):
-        monkeypatch.setattr(_report_files, name, lambda _rows: {})
+        monkeypatch.setattr(report_files, name, lambda _rows: {})

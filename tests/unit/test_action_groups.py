@@ -14,7 +14,7 @@ PLAY = """
     - lambdafs.cluster.aws_deployment_info: {cluster_name: test}
       register: module
       failed_when: false
-    - lambdafs.cluster.iam_roles_info: {names: [test]}
+    - lambdafs.cluster._iam_roles_info: {names: [test]}
       register: action
       failed_when: false
     - amazon.aws.aws_caller_info:

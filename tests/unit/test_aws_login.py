@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import credentials_problem
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_environment import credentials_problem
 from moto.server import ThreadedMotoServer
 
 from tests.repository import ROOT

@@ -33,7 +33,7 @@ exec "$@"
     "python": f'#!/bin/sh\nexport PYTHON="$0"\nexec {sys.executable} "$@"\n',
 }
 CALLERS = {
-    "playbook": [{"ansible.builtin.import_playbook": str(ROOT / "playbooks/_scope.yml")}],
+    "playbook": [{"ansible.builtin.import_playbook": str(ROOT / "playbooks/plays/scope.yml")}],
     "role": [
         {
             "hosts": "b",

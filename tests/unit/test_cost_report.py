@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import ENTRY_POINTS, tasks_of
 
-REPORT = ROOT / "playbooks" / "_cost_report.yml"
+REPORT = ROOT / "playbooks/plays/cost_report.yml"
 ROLES = ("aws_compute", "aws_eks", "aws_network", "aws_scaling", "eks_openwhisk")
 ADDING = {ROOT / "roles" / role / "tasks" / "main.yml" for role in ROLES}
 

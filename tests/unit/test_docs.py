@@ -29,6 +29,7 @@ USERS_FILES = {
     "inventory/own/hosts.yml",
     "inventory/own/group_vars/",
     "inventory/own2",
+    "playbooks/group_vars",
 }
 SOURCES = ("roles", "plugins", "playbooks", "inventory", "group_vars", "lab", "tools", "sql_scripts", "ansible.cfg")
 
@@ -110,11 +111,3 @@ def test_the_settings_reference_is_current():
 def test_the_index_links_to_every_page():
     linked = {target for target, _anchor in LINK.findall(text_of(ROOT / "docs/README.md"))}
     assert {page.name for page in ROOT.glob("docs/*.md")} - linked == {"README.md"}
-
-
-def test_a_module_is_offered_or_described_as_internal():
-    table = text_of(ROOT / "docs/installation.md").partition("| subject | modules |")[2].partition("\n\n")[0]
-    offered = set(re.findall(r"`(\w+)`", table))
-    offered |= {f"{name}_info" for name in offered if name.startswith(("eks_", "iam_"))}
-    modules = ROOT.glob("plugins/modules/*.py")
-    assert {path.stem for path in modules if "\nshort_description: Internal. " not in text_of(path)} == offered

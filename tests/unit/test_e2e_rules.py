@@ -138,20 +138,8 @@ def test_every_scenario_of_molecule_is_a_shard():
     assert sorted(named) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
 
 
-def test_the_shard_names_of_the_last_release_still_select_tests():
-    released = """
-        awx-jobs backup builds comparison deadline deadline-api diagnostics experiments file-systems installed lab life
-        molecule-driver-vm molecule-eks-openwhisk molecule-ndb molecule-zookeeper ndb ndb-site neighbours no-vms
-        openwhisk openwhisk-recovery own-machines power published-images real-nodes rejections restore roles-second
-        rolling scaling sequences software static takeover-53cfbba takeover-8a8a99d takeover-950276c2 takeover-991f2bb
-        takeover-11e569bb takeover-d2420cae trials-clients trials-long trials-namenodes trials-operations
-        trials-short tutorial units zookeeper-site
-    """
-    assert set(released.split()) - {name for shard in SHARDS for name in (shard.name, *shard.groups)} == set()
-
-
 def test_a_release_runs_every_role_and_plugin_on_a_lab():
-    labs = [shard for shard in SHARDS if {"release", "e2e-all"} <= set(shard.groups)]
+    labs = [shard for shard in SHARDS if "release" in shard.groups and shard.command[0] == "pytest"]
     product = [str(path) for path in project_files() if path.parts[0] in {"roles", "plugins"} and path.suffix != ".md"]
     assert [path for path in product if not any(shard.covers(path) for shard in labs)] == []
     assert [shard.name for shard in labs for page in ROOT.glob("docs/*.md") if shard.covers(f"docs/{page.name}")] == []

@@ -17,7 +17,6 @@ ROLES = ROOT / "roles"
 ONLY_IN_SITE = {
     "benchmark": "mount",
     "driver_vm": "check_build record skip_unchanged verify inspect_build",
-    "file_system": "preflight namenode_config before_reformat verify",
     "ndb_datanode": "check_resize wait new_nodes",
     "ndb_mgmd": "check_resize mount record_node_groups verify",
     "ndb_sql": "wait mount password retire grow schema discard_old_password verify",

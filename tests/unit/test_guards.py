@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.repository import PLAYBOOK_FILES, ROOT
+from tests.repository import PLAYBOOK_FILES, ROOT, playbook_file
 from tests.unit.static_hosts import play, write_inventory
 
-# They change nothing after a play on VMs, or protect each step with lambdafs.cluster.guard and tolerate lost hosts
-_TOLERANT = {"_scope", "_verify_tiers", "backup", "restore"}
+# They change nothing after a play on VMs, or protect each step with lambdafs.cluster._guard and tolerate lost hosts
+_TOLERANT = {"scope", "verify_tiers", "backup", "restore"}
 _EVERY_TASK = {"ANSIBLE_STDOUT_CALLBACK": "default"}
 _GROUPS = {"ndb_mgmd": ["manager"], "ndb_datanode": ["data0", "data1"], "driver_lambdafs": ["driver"]}
 
@@ -28,10 +28,11 @@ def test_a_fatal_play_on_vms_ends_the_run(path: Path) -> None:
 
 def plays_of(directory: Path, playbook: str, *names: str) -> Path:
     """A playbook with selected plays of one of ours; the plays before them need AWS."""
-    plays = yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text(encoding="utf-8"))
+    plays = yaml.safe_load(playbook_file(playbook).read_text(encoding="utf-8"))
     chosen = [one for one in plays if one["name"] in names]
     assert len(chosen) == len(names)
-    (directory / "tasks").symlink_to(ROOT / "playbooks" / "tasks")
+    for path in ("plays", "plays/tasks"):
+        (directory / Path(path).name).symlink_to(ROOT / "playbooks" / path)
     (directory / "play.yml").write_text(yaml.safe_dump(chosen), encoding="utf-8")
     return directory / "play.yml"
 
@@ -80,7 +81,7 @@ def test_an_experiment_stays_unfinished_if_the_inventory_has_lost_a_driver(tmp_p
 def test_a_surplus_vm_that_was_not_checked_stays(tmp_path: Path, limit: str, shown: str) -> None:
     inventory = write_inventory(tmp_path, {"ndb_sql": ["sql0", "sql1"], "others": ["other"]}, unreachable=["sql0"])
     arguments = ("--limit", limit, "-e", "lambdafs_index=0 lambdafs_ndb_sql_count=0")
-    code, output = play("playbooks/retire.yml", inventory, *arguments, PATH=no_units(tmp_path), **_EVERY_TASK)
+    code, output = play("playbooks/plays/retire.yml", inventory, *arguments, PATH=no_units(tmp_path), **_EVERY_TASK)
     assert (code != 0, shown in output, "aws_compute" in output) == (True, True, False), output
 
 
@@ -99,7 +100,7 @@ def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
         "_aws_compute_plan": {"retire": [{"id": name, "name": name, "tier": "zookeeper"} for name in states]},
         "__lambdafs_listed": {"instances": [{"id": name, "state": state} for name, state in states.items()]},
     }
-    code, output = play("playbooks/retire.yml", write_inventory(tmp_path, {}), "-e", json.dumps(listed))
+    code, output = play("playbooks/plays/retire.yml", write_inventory(tmp_path, {}), "-e", json.dumps(listed))
     assert (code != 0, "'use of surplus VMs' did not pass on runs in" in output) == (True, True), output
 
 
@@ -124,7 +125,9 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         "__aws_compute_listed": [{"id": "i-0", "name": "data0", "tags": {"Component": "NDB_DataNodeVM"}}],
         "__aws_compute_volume_plan": {"grow": {"data0": [{"id": "vol-0"}]} if changed == "growing" else {}},
     }
-    code, output = play("playbooks/_resize.yml", inventory, "--limit", limit, "-e", json.dumps(given), **_EVERY_TASK)
+    code, output = play(
+        "playbooks/plays/resize.yml", inventory, "--limit", limit, "-e", json.dumps(given), **_EVERY_TASK
+    )
     assert (code != 0, shown in output, "Stop the VM" in output) == (True, True, False), output
 
 

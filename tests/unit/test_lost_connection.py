@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import importlib
 import json
 import re
 import sys
@@ -11,12 +10,13 @@ import boto3
 import pytest
 import requests
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.job_action import JobAction
 from moto.server import ThreadedMotoServer
 
 from lab.aws import moto_fixes
 from lab.aws.moto_fixes.instances import all_instances, finish_start
 from tests.repository import ROOT
+from tests.unit.actions import has_action
 from tests.unit.static_hosts import play, write_inventory
 from tests.unit.test_guards import no_units, plays_of
 
@@ -33,14 +33,14 @@ sh -c "$command" > /dev/null
 touch "$fault"
 exit 255
 """
-UNIT = {"lambdafs.cluster.transient_unit": {"name": "leader", "state": "finished"}}
+UNIT = {"lambdafs.cluster._transient_unit": {"name": "leader", "state": "finished"}}
 WAIT = {"lambdafs.cluster.zookeeper_info": {"servers": [{"host": "127.0.0.1", "port": 9}]}}
 TAGS = [{"Key": "Cluster", "Value": "lambdafs"}, {"Key": "Project", "Value": "LambdaFS"}]
 
 # Modules with a timeout whose task does not reconnect
-_ON_THE_CONTROL_NODE = r"_deadline|_?openwhisk_.*|aws_.*|ec2_.*|_?eks_.*|helm_release|iam_.*|scaling_.*"
-_SHORT = r"_vm_diagnostics_info|hopsfs_probe|ndb_config|whisk_deployments_info|zookeeper_copy|zookeeper_tree"
-_NOT_REPEATABLE = "ndb_sql_password"  # two runs at once could discard the password that clients still use
+_ON_THE_CONTROL_NODE = r"_?(?:deadline|helm_release|(?:openwhisk|aws|ec2|eks|iam|scaling)_.*)"
+_SHORT = r"_vm_diagnostics_info|hopsfs_probe|_ndb_config|whisk_deployments_info|_zookeeper_copy|zookeeper_tree"
+_NOT_REPEATABLE = "_ndb_sql_password"  # two runs at once could discard the password that clients still use
 
 
 def run_on_vm(directory, task, *faults):
@@ -78,7 +78,7 @@ def test_a_host_that_stays_away_is_reported_with_the_bill(tmp_path, task, outcom
 
 
 def test_a_program_is_not_started_twice(tmp_path):
-    task = {"lambdafs.cluster.transient_unit": {"name": "leader", "state": "started", "argv": ["true"]}}
+    task = {"lambdafs.cluster._transient_unit": {"name": "leader", "state": "started", "argv": ["true"]}}
     _code, output, runs = run_on_vm(tmp_path, task | {"check_mode": True}, "dropped")
     assert (runs, "rescued=1" in output) == (1, True), output
 
@@ -94,21 +94,14 @@ def test_a_task_that_tolerates_an_unreachable_host_does_not_wait(tmp_path):
     assert (code, runs, "ignored=1" in output) == (0, 1, True), output
 
 
-def reconnects(module):
-    if not (ROOT / "plugins" / "action" / f"{module}.py").exists():
-        return False
-    action = importlib.import_module(f"ansible_collections.lambdafs.cluster.plugins.action.{module}")
-    return issubclass(action.ActionModule, JobAction)
-
-
 def test_every_module_that_can_wait_long_on_a_vm_reconnects():
     option = re.compile(r"^  \w*(timeout|patience):", re.MULTILINE)
     waiting = [
         path.stem for path in (ROOT / "plugins" / "modules").glob("*.py") if option.search(path.read_text("utf-8"))
     ]
     exempt = re.compile("|".join((_ON_THE_CONTROL_NODE, _SHORT, _NOT_REPEATABLE)))
-    assert "transient_unit" in waiting
-    assert [name for name in waiting if not exempt.fullmatch(name) and not reconnects(name)] == []
+    assert "_transient_unit" in waiting
+    assert [name for name in waiting if not exempt.fullmatch(name) and not has_action(name, JobAction)] == []
 
 
 @pytest.fixture
@@ -146,8 +139,8 @@ def scaling():
 
 
 def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path, scaling):
-    names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/_experiment_series.yml").read_text("utf-8"))]
-    playbook = plays_of(tmp_path, "_experiment_series", *names[names.index("Install and configure the clients") + 1 :])
+    names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/plays/experiment_series.yml").read_text("utf-8"))]
+    playbook = plays_of(tmp_path, "experiment_series", *names[names.index("Install and configure the clients") + 1 :])
     inventory = write_inventory(tmp_path, {"driver_hopsfs": ["driver"]}, unreachable=["driver"])
     before = {"client_lambdafs": 0, "client_hopsfs": 1, "namenode_hopsfs": 0}
     given = {
@@ -173,7 +166,7 @@ def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path, sc
 
 
 def test_a_driver_that_was_unreachable_skips_the_rest_of_its_series_and_joins_the_next_play(tmp_path):
-    playbook = plays_of(tmp_path, "_experiment_series", "Run the benchmarks from the system's driver")
+    playbook = plays_of(tmp_path, "experiment_series", "Run the benchmarks from the system's driver")
     (series,) = yaml.safe_load(playbook.read_text(encoding="utf-8"))
     lost = {"ansible.builtin.ping": None, "delegate_to": "client"}
     block = {"block": [lost, {"ansible.builtin.fail": None}], "always": [{"ansible.builtin.fail": None}]}

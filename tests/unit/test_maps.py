@@ -2,22 +2,22 @@
 
 import re
 
-from tests.repository import ROOT
+from tests.repository import ROOT, playbook_file
 from tests.unit.playbook_tasks import ENTRY_POINTS, role_calls, short_name
 
 PLAYBOOKS = (ROOT / "playbooks/README.md").read_text("utf-8")
 
 
 def imports(name):
-    text = (ROOT / f"playbooks/{name}.yml").read_text("utf-8")
-    return list(dict.fromkeys(re.findall(r"import_playbook: (\w+)", text)))
+    text = playbook_file(name).read_text("utf-8")
+    return list(dict.fromkeys(re.findall(r"import_playbook: (?:\S+/)?(\w+)", text)))
 
 
 def test_the_map_lists_the_stages_of_site_in_order():
     tree = PLAYBOOKS.partition("```text")[2].partition("```")[0]
     expected = []
     for stage in imports("site"):
-        expected += [stage, *(f"  {part}" for part in imports(stage) if stage.startswith("_stage_"))]
+        expected += [stage, *(f"  {part}" for part in imports(stage) if stage.startswith("stage_"))]
     assert re.findall(r"^ *\w+", tree, re.MULTILINE) == expected
 
 
@@ -32,7 +32,7 @@ def test_the_map_lists_what_runs_for_the_tag_ndb():
 
 def test_the_map_lists_the_imports_of_the_other_playbooks():
     rows = re.findall(r"^\| (\w+)\.yml \|(.*)\|", PLAYBOOKS, re.MULTILINE)
-    listed = {name: ["_scope", *re.findall(r"\w+", imported)] for name, imported in rows}
+    listed = {name: ["scope", *re.findall(r"\w+", imported)] for name, imported in rows}
     assert listed == {name: imports(name) for name in ENTRY_POINTS if name != "site"}
 
 

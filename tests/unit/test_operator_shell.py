@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.environment import (
     defined_environment,
     isolated,
     kubernetes_problems,
@@ -83,7 +83,7 @@ def test_git_checks_the_chart_out_and_leaves_the_operators_repository_alone(tmp_
     render = {"release": "owdev", "chart": "empty", "kubernetes_version": "1.34", "git": "mirror:chart"}
     code, output = run_tasks(
         tmp_path,
-        [task_named("Check out the OpenWhisk Helm chart"), {"lambdafs.cluster.openwhisk_images_info": render}],
+        [task_named("Check out the OpenWhisk Helm chart"), {"lambdafs.cluster._openwhisk_images_info": render}],
         {
             "__eks_openwhisk_chart_git": "mirror:chart",
             "eks_openwhisk_chart_git_version": "HEAD",
@@ -169,5 +169,5 @@ def test_a_profile_with_mfa_gets_one_message_and_no_prompt(tmp_path, monkeypatch
     sources = ["-i", "inventory/lambdafs.aws_ec2.yml"] * uses_inventory
     shell = {"AWS_CONFIG_FILE": str(config), "AWS_PROFILE": "work"}
     code, output = play("playbooks/start.yml", write_inventory(tmp_path, {}), *sources, **shell)
-    assert code and "_export_credentials.py" in output and "AWS_REGION=eu-west-1" in output
+    assert code and "export_credentials.py" in output and "AWS_REGION=eu-west-1" in output
     assert "Enter MFA code" not in output

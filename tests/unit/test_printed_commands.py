@@ -14,10 +14,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import preflight
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.request_advice import disabled_region_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import node_problems, state_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import credentials_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.remedies import remedies
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_environment import credentials_problem
 
 from tests.repository import ROOT
 from tests.unit.static_hosts import write_inventory
@@ -131,7 +132,7 @@ def test_either_advice_ends_the_conflict_of_a_profile_and_keys(environment):
 @pytest.mark.parametrize(
     ("message", "parts"),
     [
-        (preflight.disabled_region_problem("ap-east-1", []), ["/enableRegion", "ap-east-1"]),
+        (disabled_region_problem("ap-east-1", []), ["/enableRegion", "ap-east-1"]),
         (preflight.vcpu_problem(5, 0, 28, "us-west-2"), ["/us-west-2/", '"DesiredValue": 28']),
         (preflight.free_plan_problem("FREE", [], ["r5.large"]), ["UpgradeAccountPlan", "PAID"]),
         (state_problem("node group", "core", GROUP), ["/us-west-2/", "DELETE /clusters/mine/node-groups/core "]),

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.repository import PLAYBOOK_FILES, ROOT
+from tests.repository import PLAYBOOK_FILES, ROOT, playbook_file
 from tests.unit.playbook_tasks import ENTRY_POINTS, Task, tasks_of
 from tests.unit.static_hosts import play, write_inventory
 
@@ -88,9 +88,9 @@ def test_the_check_knows_which_conditions_are_inherited(tmp_path, playbook, expe
 def test_a_conditionally_imported_playbook_can_be_skipped_on_every_host(tmp_path):
     """Ansible evaluates a task's loop before its condition, so the loop sees the results of the skipped tasks."""
     entries = [entry for path in PLAYBOOK_FILES for entry in yaml.safe_load(path.read_text(encoding="utf-8"))]
-    names = sorted({entry["ansible.builtin.import_playbook"] for entry in entries if "when" in entry})
-    assert "configure.yml" in names
-    imports = [{"import_playbook": str(ROOT / "playbooks" / name), "when": False} for name in names]
+    names = sorted({Path(entry["ansible.builtin.import_playbook"]).stem for entry in entries if "when" in entry})
+    assert "configure" in names
+    imports = [{"import_playbook": str(playbook_file(name)), "when": False} for name in names]
     (tmp_path / "skipped.yml").write_text(yaml.safe_dump(imports))
     tiers = yaml.safe_load((ROOT / "inventory/lambdafs.aws_ec2.yml").read_text(encoding="utf-8"))["groups"]
     inventory = write_inventory(tmp_path, {tier: [f"{tier}-0"] for tier in tiers}, [f"{tier}-0" for tier in tiers])

@@ -62,10 +62,9 @@ KNOWS_THE_LAB = re.compile(
 )
 # Modules that run on the control node alone, where Python is newer
 ON_THE_CONTROL_NODE = re.compile(
-    r"_?(?:aws|ec2|eks|experiment|helm|iam|openwhisk|scaling)_|(?:_?deployment_[a-z]+|_deadline|validate_settings)\b"
+    r"_?(?:aws|ec2|eks|experiment|helm|iam|openwhisk|scaling)_|(?:_?deployment_[a-z]+|_deadline|_validate_settings)\b"
 )
 OLDEST_ON_VMS = "3.8"
-MODULE_UTILS = "ansible_collections.lambdafs.cluster.plugins.module_utils"
 # M(...) is a link in a plugin's documentation, not a use
 COLLECTION_NAME = re.compile(
     r"(?<!M\()\b(?P<collection>(?:amazon|ansible|awx|community|kubernetes)\."
@@ -103,15 +102,15 @@ def with_imports(files: list[Path]) -> set[Path]:
             pending += [
                 module
                 for node in ast.walk(ast.parse(text_of(path)))
-                if isinstance(node, ast.ImportFrom) and f"{node.module}.".startswith(f"{MODULE_UTILS}.")
-                for module in modules_of(node)
+                if isinstance(node, ast.ImportFrom) and node.level
+                for module in modules_of(path, node)
             ]
     return found
 
 
-def modules_of(imported: ast.ImportFrom) -> list[Path]:
+def modules_of(importer: Path, imported: ast.ImportFrom) -> list[Path]:
     """Return the file of our module_utils that names are imported from, or those that are imported themselves."""
-    path = Path("plugins", "module_utils", *str(imported.module).removeprefix(MODULE_UTILS).split(".")[1:])
+    path = importer.parents[imported.level - 1].joinpath(*(imported.module or "").split("."))
     if (ROOT / path).is_dir():
         return [path / f"{alias.name}.py" for alias in imported.names]
     return [path.with_suffix(".py")]

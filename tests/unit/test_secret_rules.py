@@ -10,11 +10,16 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import MIXED
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.redacting_action import (
+    RedactingAction,
+    RedactingWaitAction,
+)
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import ROLES, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.secret_values import MIXED
 
 from tests.e2e.harness import planted_secrets
 from tests.repository import ROOT
+from tests.unit.actions import has_action
 from tests.unit.playbook_tasks import short_name
 
 OPTIONS = {name: spec for options in read_role_options(ROLES).values() for name, spec in options.items()}
@@ -32,7 +37,7 @@ NO_LOG_OPTIONS = {"auth", "key", "login_password", "password"}
 # Tasks that use a variable with a secret, but do not get or show the secret
 HARMLESS = {
     "only a path, a name, a number or a flag": {
-        "driver_vm/_check_installation: loop_control",
+        "driver_vm/check_installation: loop_control",
         "software_archive/transfer: _record_paths",
         *(f"software_archive/unpack: {key}" for key in ("_install_tree", "file", "loop", "unarchive")),
         "backup/main: debug",
@@ -40,18 +45,18 @@ HARMLESS = {
         "benchmark/set_up: _record_paths",
         "benchmark/set_up: command",
         "benchmark/set_up: file",
-        "eks_openwhisk/capacity: openwhisk_capacity_info",
+        "eks_openwhisk/capacity: _openwhisk_capacity_info",
         "eks_openwhisk/chart: debug",
         "eks_openwhisk/prepare: k8s",
         "eks_openwhisk/register: whisk_deployments",
         "eks_openwhisk/uninstall: _openwhisk_uninstall",
-        "file_system/basic_test: hopsfs_namespace_info",
+        "file_system/basic_test: _hopsfs_namespace_info",
     },
     "only if the source is no URL with a login": {
-        "driver_vm/_check_installation: loop",
+        "driver_vm/check_installation: loop",
         "eks_openwhisk/transfer_jar: assert",
         "eks_openwhisk/transfer_jar: debug",
-        "eks_openwhisk/transfer_jar: namenode_jar_info",
+        "eks_openwhisk/transfer_jar: _namenode_jar_info",
         "software_archive/transfer: copy",
         "software_archive/verify: assert",
         "software_archive/verify: stat",
@@ -68,10 +73,9 @@ HARMLESS = {
         "preflight/main: assert",
     },
     "an action that returns no arguments": {
-        "eks_openwhisk/register: _deployment_software",
-        "ssh_access/main: ec2_ssh_access",
+        "ssh_access/main: _ec2_ssh_access",
     },
-    "the command in the plan is redacted": {"benchmark/fetch: benchmark_log_info", "benchmark/fetch: copy"},
+    "the command in the plan is redacted": {"benchmark/fetch: _benchmark_log_info", "benchmark/fetch: copy"},
 }
 OURS = "lambdafs.cluster."
 FILES = sorted([*ROLES.glob("*/tasks/*.yml"), *(ROOT / "playbooks").rglob("*.yml")])
@@ -126,8 +130,8 @@ def tainted() -> set[str]:
 
 
 def redacts(module: str) -> bool:
-    action = ROOT / f"plugins/action/{module.removeprefix(OURS)}.py"
-    return action.exists() and "Redact" in action.read_text(encoding="utf-8")
+    own_redaction = {f"{OURS}_host_plan", f"{OURS}_isolated"}
+    return module in own_redaction or has_action(module, RedactingAction, RedactingWaitAction)
 
 
 def exposures(task: dict[str, Any]) -> Iterator[str]:
@@ -188,7 +192,7 @@ def test_a_module_that_can_hide_secrets_is_told_which():
     modules = (ROOT / "plugins/modules").glob("*.py")
     mixed = {path.stem for path in modules if "MixedSecretsModule(" in path.read_text(encoding="utf-8")}
     # The first returns no setting to its plan, and the second extends another action
-    assert {name for name in mixed if not redacts(name)} == {"zookeeper_server_info", "_failed_wait"}
+    assert {name for name in mixed if not redacts(name)} == {"_zookeeper_server_info", "_failed_wait"}
 
 
 def test_every_setting_that_may_hold_a_secret_is_listed_and_planted():

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import Declaration, Run, scope_problems
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.scope import Declaration, Run, scope_problems
 
-from tests.repository import ROOT
+from tests.repository import ROOT, playbook_file
 from tests.unit.playbook_tasks import ENTRY_POINTS
 from tests.unit.static_hosts import play, write_inventory
 
@@ -21,13 +21,13 @@ _NOT_ON_TASKS = {"status": {"zookeeper", "ndb", "openwhisk"}}
 
 
 def entries(name: str) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = yaml.safe_load((ROOT / "playbooks" / f"{name}.yml").read_text(encoding="utf-8"))
+    found: list[dict[str, Any]] = yaml.safe_load(playbook_file(name).read_text(encoding="utf-8"))
     return found
 
 
 def declaration(name: str) -> Declaration:
     first = entries(name)[0]
-    assert first.get("ansible.builtin.import_playbook") == "_scope.yml", f"{name}.yml must import scope.yml first"
+    assert first.get("ansible.builtin.import_playbook") == "plays/scope.yml", f"{name}.yml must import scope.yml first"
     return Declaration(**first["vars"]["__scope"])
 
 
@@ -46,7 +46,7 @@ def test_the_declared_tags_are_the_real_ones(name: str) -> None:
 @pytest.mark.parametrize("name", ENTRY_POINTS)
 def test_only_the_outer_declaration_counts(name: str) -> None:
     for entry in entries(name)[1:]:
-        imported = entry.get("ansible.builtin.import_playbook", "").removesuffix(".yml")
+        imported = Path(entry.get("ansible.builtin.import_playbook", "")).stem
         if imported and "__scope" in entries(imported)[0].get("vars", {}):
             assert entry["vars"]["__scope_nested"], imported
 
@@ -84,6 +84,5 @@ def test_a_run_is_rejected_by_its_first_task(tmp_path: Path, playbook: str, argu
     assert "localhost : ok=1 changed=0 " in output, "only the search for templates in connection variables precedes it"
 
 
-def test_a_playbook_that_the_readme_does_not_list_is_marked_as_no_entry_point() -> None:
-    others = [path for path in ROOT.glob("playbooks/[!_]*.yml") if path.stem not in ENTRY_POINTS]
-    assert [path.name for path in others if "# Not an entry point" not in path.read_text(encoding="utf-8")] == []
+def test_the_directory_shows_only_the_playbooks_that_the_readme_lists() -> None:
+    assert sorted(path.stem for path in ROOT.glob("playbooks/*.yml")) == ENTRY_POINTS

@@ -8,7 +8,7 @@
     folder: /srv/{{ archive_name }}
   tasks:
     - name: Read the version of the package
-      lambdafs.cluster.zookeeper_server_info:
+      lambdafs.cluster._zookeeper_server_info:
         conf_dir: /etc/zookeeper/lambdafs
         data_dir: /data/zookeeper
         log_dir: /disk2/zookeeper/logs

@@ -10,9 +10,10 @@
       ansible.builtin.assert:
         that: "problems | length == 1 and problems[0] is search('^2 .*zookeeper_hosts')"
       vars:
+        ports: {client: 2181, quorum: 2888, election: 3888}
         problems: >-
-          {{ ['zookeeper-0', 'zookeeper-1'] | lambdafs.cluster.zookeeper_servers(hostvars)
-             | lambdafs.cluster.zookeeper_problems }}
+          {{ ['zookeeper-0', 'zookeeper-1'] | lambdafs.cluster._describe_servers(hostvars, 0, ports)
+             | lambdafs.cluster._server_problems }}
 
     - name: Register a fake NameNode in deployment 19
       ansible.builtin.command:

@@ -16,12 +16,8 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import (
-    CREDENTIALS_ADVICE,
-    disabled_region_problem,
-    request_advice,
-    unknown_region_problem,
-)
+
+from .request_advice import CREDENTIALS_ADVICE, disabled_region_problem, request_advice, unknown_region_problem
 
 # A region's offerings rarely change
 OFFERS = ("describe_availability_zones", "describe_instance_type_offerings", "describe_instance_types")
@@ -179,7 +175,3 @@ def _words(error: Exception) -> str:
     details = getattr(error, "response", {}).get("Error", {})
     text = f"{details['Code']}: {details.get('Message', '')}" if "Code" in details else str(error)
     return " ".join(text.split())
-
-
-# Released names
-Refusal = AwsCallError

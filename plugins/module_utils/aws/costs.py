@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import is_spot
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import OTHER_TITLE, SCALED, TITLES, title_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import SPOT, Prices, price_of, shipped_prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import surcharge_note
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
+from ..common.merging import merged
+from ..common.spot import is_spot
+from ..common.tiers import OTHER_TITLE, SCALED, TITLES, title_of
+from ..eks.nodegroup import recorded_disk_size
+from ..eks.warnings import surcharge_note
+from .prices import SPOT, Prices, price_of, shipped_prices
 
 Resource = Mapping[str, Any]
 Resources = Mapping[str, Sequence[Resource]]

@@ -160,12 +160,3 @@ def on_demand_prices(product: Mapping[str, Any]) -> set[float]:
     terms = product.get("terms", {}).get("OnDemand", {}).values()
     dimensions = (dimension for term in terms for dimension in term["priceDimensions"].values())
     return {float(dimension["pricePerUnit"].get("USD", 0)) for dimension in dimensions} - {0.0}
-
-
-# Released names
-Question = PriceQuery
-OTHER_QUESTIONS = OTHER_QUERIES
-ask = query_price
-asked_prices = query_prices
-instance_question = instance_query
-volume_question = volume_query

@@ -11,7 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
+from ..common.replacement import replace_file
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -32,14 +32,8 @@ def load(path: str | None, region: str, now: float, key: str) -> dict[str, Any]:
 
 
 def store(module: AnsibleModule, path: Path, kept: Mapping[str, Any]) -> None:
-    """Write the cache for recall(), except in check mode. An unwritable directory only causes extra requests."""
+    """Write the cache for load(), except in check mode. An unwritable directory only causes extra requests."""
     if not module.check_mode:
         with suppress(OSError):
             path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            put(module, path, json.dumps(kept).encode("ascii"))
-
-
-# Released names
-KEPT_SECONDS = TTL_SECONDS
-recall = load
-keep = store
+            replace_file(path, json.dumps(kept).encode("ascii"))

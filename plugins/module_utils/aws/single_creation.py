@@ -27,14 +27,11 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     boto3_tag_specifications,
 )
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call, code_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import (
-    PROPAGATION_TIMEOUT,
-    RETRY_INTERVAL,
-    once_known,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._module_retries import LISTING_TIMEOUT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+from ..common.aws_calls import call, code_of
+from ..common.consistency import PROPAGATION_TIMEOUT, RETRY_INTERVAL, once_known
+from ..common.polling import poll
+from .module_retries import LISTING_TIMEOUT
 
 _IDENTITY = ("Cluster", "Project", "Name")
 

@@ -14,8 +14,8 @@ from collections.abc import Mapping
 from itertools import accumulate
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
+from .config import LAMBDAFS
+from .plan import BENCHMARKS
 
 PERCENTILES = ("p50", "p95", "p99")
 # By how much the numbers of samples and of operations may differ

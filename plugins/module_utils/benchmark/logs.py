@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial, read_number, read_trials
+from .output import Trial, read_number, read_trials
 
 DEFAULT_MAX_FAILED_PERCENT = 1.0
 LEADER_LOG = "leader.log"

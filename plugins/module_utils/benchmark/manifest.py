@@ -8,8 +8,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.latency import corrected_latencies
+from ..common.tiers import ALL
+from .latency import corrected_latencies
 
 SECRET = re.compile(
     r"(?i)password|passphrase|secret|token|credential|private_key$|access_key|(?:^|[._])auth(?:_system|_guest)?$"

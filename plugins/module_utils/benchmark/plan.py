@@ -12,12 +12,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import (
-    HOPSFS,
-    LAMBDAFS,
-    SYSTEMS,
-    workload_problems,
-)
+from .config import HOPSFS, LAMBDAFS, SYSTEMS, workload_problems
 
 Settings = Mapping[str, Any]
 SPREADS = ("same", "different", "random")

@@ -12,8 +12,8 @@ import fcntl
 from pathlib import Path
 from typing import IO
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils import transient_unit
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..common.polling import poll
+from ..vms import transient_unit
 
 UNIT = "lambdafs-benchmark-pause"
 _LOCK = Path("/var/lib/apt/daily_lock")

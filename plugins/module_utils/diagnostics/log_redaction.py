@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
+from ..common.redaction import Redactor
+from ..common.replacement import replace_file
 
 _BLOCK_BYTES = 1 << 20
 

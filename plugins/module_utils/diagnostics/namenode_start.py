@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence
+from .evidence import Evidence
 
 _EXCEPTION = re.compile(r'(Exception in thread "[^"]*" )?([\w$]+\.)+[\w$]*(Exception|Error|Throwable)[\w$]*(: |$)')
 # The line before an exception that λFS or the runtime has handled

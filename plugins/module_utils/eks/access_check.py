@@ -13,8 +13,8 @@ from contextlib import suppress
 from typing import Any
 from urllib.parse import urlsplit
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import Access
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+from ..common.tls import client_context
+from .preflight import Access
 
 with suppress(ImportError):  # a dependency of boto3, whose absence is reported elsewhere
     from urllib3.util.ssl_ import create_urllib3_context
@@ -84,8 +84,3 @@ def library_problem() -> str | None:
         "which lack key identifiers; expected urllib3 before 2.4, or an older Python: install the versions in "
         "requirements.txt"
     )
-
-
-# Released names
-ask = query_access
-make_token = create_token

@@ -7,17 +7,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    delete,
-    describe_all,
-    list_all,
-    read,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, create, wanted_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import apply, tag_calls
+
+from ..common.aws_calls import Call, Item, delete, describe_all, list_all, read, without_empty
+from ..common.aws_modules import Result, create, wanted_tags
+from .common import apply, tag_calls
 
 Params = Mapping[str, Any]
 TYPES = ("STANDARD", "EC2_LINUX", "EC2_WINDOWS", "FARGATE_LINUX", "EC2", "HYBRID_LINUX", "HYPERPOD_LINUX")

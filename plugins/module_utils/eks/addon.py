@@ -7,17 +7,10 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    describe_all,
-    list_all,
-    read,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, wanted_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import tag_calls
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.ensure import Resource, ensure
+from ..common.aws_calls import Call, Item, describe_all, list_all, read, without_empty
+from ..common.aws_modules import Result, wanted_tags
+from .common import tag_calls
+from .ensure import Resource, ensure
 
 Params = Mapping[str, Any]
 

@@ -7,17 +7,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    describe_all,
-    list_all,
-    read,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, wanted_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import tag_calls
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.ensure import Resource, ensure
+
+from ..common.aws_calls import Call, Item, describe_all, list_all, read, without_empty
+from ..common.aws_modules import Result, wanted_tags
+from .common import tag_calls
+from .ensure import Resource, ensure
 
 LOG_TYPES = ("api", "audit", "authenticator", "controllerManager", "scheduler")
 AUTHENTICATION_MODES = ("API", "API_AND_CONFIG_MAP", "CONFIG_MAP")
@@ -206,13 +200,3 @@ def ensure_cluster(client: Any, params: Params, check_mode: bool) -> Result:
         changes=lambda found: changes(found, params),
     )
     return ensure(client, resource, params, check_mode)
-
-
-# Released, and kept for code outside the collection
-def ensure_absent(client: Any, params: Params, check_mode: bool) -> Result:
-    """Delete a cluster. Its node groups must be deleted first."""
-    return ensure_cluster(client, {**params, "state": "absent"}, check_mode)
-
-
-# Released names
-refusal = change_problem

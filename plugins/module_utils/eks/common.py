@@ -7,19 +7,10 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _aws_calls, _aws_modules
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    call,
-    response_or_error,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import (
-    Read,
-    snake_cased,
-    tag_changes,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+from ..common.aws_calls import Call, Item, call
+from ..common.aws_modules import Read, tag_changes
+from ..common.polling import poll
 
 POLL_INTERVAL = 10.0
 
@@ -116,39 +107,3 @@ def wait_for_update(client: Any, operation: str, update: str, owner: Mapping[str
             f"{f' ({errors})' if errors else ''} after at most {timeout:g} s; expected Successful; "
             "fix the cause and run again"
         )
-
-
-# Released, and kept for code outside the collection
-def error_of(client: Any, operation: str, arguments: Mapping[str, Any]) -> AnsibleAWSError | None:
-    """Make a call and return its error, or None."""
-    answer = response_or_error(client, operation, arguments)
-    return answer if isinstance(answer, AnsibleAWSError) else None
-
-
-# Released names
-answer_or_refusal = response_or_error
-refusal_of = error_of
-spelled = snake_cased
-THREADS = _aws_calls.THREADS
-LISTING_TIMEOUT = _aws_calls.LISTING_TIMEOUT
-MISSING = _aws_calls.MISSING
-answer_or_none = _aws_calls.answer_or_none
-read = _aws_calls.read
-list_all = _aws_calls.list_all
-code_of = _aws_calls.code_of
-describe_all = _aws_calls.describe_all
-without_empty = _aws_calls.without_empty
-delete = _aws_calls.delete
-ROLE_TIMEOUT = _aws_modules.ROLE_TIMEOUT
-ROLE_INTERVAL = _aws_modules.ROLE_INTERVAL
-ROLE_UNKNOWN = _aws_modules.ROLE_UNKNOWN
-VERBATIM = _aws_modules.VERBATIM
-TAG_SPEC = _aws_modules.TAG_SPEC
-STATE_SPEC = _aws_modules.STATE_SPEC
-Result = _aws_modules.Result
-Work = _aws_modules.Work
-Listing = _aws_modules.Listing
-wanted_tags = _aws_modules.wanted_tags
-create = _aws_modules.create
-run = _aws_modules.run
-run_info = _aws_modules.run_info

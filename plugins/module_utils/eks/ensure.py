@@ -8,17 +8,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT, Call, Item, delete
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Read, Result, create
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
-    apply,
-    wait_for,
-    wait_until_active,
-    wait_until_gone,
-    wait_until_settled,
-)
+
+from ..common.aws_calls import LISTING_TIMEOUT, Call, Item, delete
+from ..common.aws_modules import Read, Result, create
+from ..common.aws_resources import has_tags
+from .common import apply, wait_for, wait_until_active, wait_until_gone, wait_until_settled
+from .stop_plan import UNRECOVERABLE
 
 
 @dataclass(frozen=True)

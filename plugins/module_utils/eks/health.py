@@ -4,34 +4,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import delete_node_group, kubectl
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import reported_shortage
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import is_node_ready
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
+from ..common.advice import delete_node_group, kubectl
+from ..common.aws_shortage import reported_shortage
+from ..common.kubernetes import is_node_ready
+from .stop_plan import UNRECOVERABLE
 
 Answer = Mapping[str, Any]
 GROUP_LABEL = "eks.amazonaws.com/nodegroup"
-
-
-def eks_problems(
-    nodegroups: Sequence[Answer], addons: Sequence[Answer], group_names: Iterable[str], addon_names: Iterable[str]
-) -> list[str]:
-    """Return a line for each node group and add-on that is missing or not active.
-
-    Args:
-        nodegroups: what eks_nodegroup_info lists.
-        addons: what eks_addon_info lists.
-        group_names: the expected node groups.
-        addon_names: the expected add-ons.
-    """
-    groups = {group["nodegroup_name"]: group for group in nodegroups}
-    extras = {addon["addon_name"]: addon for addon in addons}
-    lines = [state_problem("node group", name, groups.get(name)) for name in group_names]
-    lines += [state_problem("add-on", name, extras.get(name)) for name in addon_names]
-    return [line for line in lines if line]
 
 
 def state_problem(what: str, name: str, found: Answer | None) -> str:
@@ -87,7 +69,7 @@ def _unready_cause(node: Answer) -> str:
     return "".join(f" ({one['message']})" for one in conditions if one["type"] == "Ready" and one.get("message"))
 
 
-def _small_node_groups(nodegroups: Iterable[Answer], wanted: Iterable[Answer]) -> dict[str, list[str]]:
+def small_node_groups(nodegroups: Iterable[Answer], wanted: Iterable[Answer]) -> dict[str, list[str]]:
     """Return `problems` for groups that were scaled to zero, and `notes` for others that are smaller than wanted.
 
     Args:
@@ -106,7 +88,3 @@ def _small_node_groups(nodegroups: Iterable[Answer], wanted: Iterable[Answer]) -
                 "run playbooks/start.yml --tags eks,openwhisk"
             )
     return found
-
-
-# Released names
-is_ready = is_node_ready

@@ -8,18 +8,12 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    describe_all,
-    list_all,
-    read,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, snake_cased, wanted_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._launches import Launches
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import tag_calls
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.ensure import Resource, ensure
+
+from ..common.aws_calls import Call, Item, describe_all, list_all, read, without_empty
+from ..common.aws_modules import Result, snake_cased, wanted_tags
+from .common import tag_calls
+from .ensure import Resource, ensure
+from .launches import Launches
 
 Params = Mapping[str, Any]
 EFFECTS = ("NO_SCHEDULE", "NO_EXECUTE", "PREFER_NO_SCHEDULE")
@@ -260,7 +254,3 @@ def ensure_nodegroup(
         check=partial(_check_launches, Launches(connect)) if connect else None,
     )
     return ensure(client, resource, params, check_mode)
-
-
-# Released names
-refusal = change_problem

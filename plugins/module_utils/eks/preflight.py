@@ -9,7 +9,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import support_warning
+from ansible.module_utils.compat.version import LooseVersion
+
+from .warnings import support_warning
 
 Answer = Mapping[str, Any]
 
@@ -45,14 +47,15 @@ def version_problem(version: str, versions: Iterable[Answer], region: str) -> st
     offered = [item["clusterVersion"] for item in versions if item.get("versionStatus") != UNSUPPORTED]
     if version in offered:
         return None
-    listed = ", ".join(sorted(offered, key=minor_of, reverse=True)) or "none"
+    listed = ", ".join(sorted(offered, key=LooseVersion, reverse=True)) or "none"
     return (
         f"lambdafs_eks_version {version} is not offered by EKS in {region}; expected one of {listed}; "
         "set lambdafs_eks_version"
     )
 
 
-def _is_in_extended_support(version: str, versions: Iterable[Answer]) -> bool:
+def is_in_extended_support(version: str, versions: Iterable[Answer]) -> bool:
+    """Whether EKS lists this version of Kubernetes as in extended support."""
     return any(item["clusterVersion"] == version and item.get("versionStatus") == EXTENDED for item in versions)
 
 
@@ -78,11 +81,6 @@ def authentication_problem(mode: str) -> str | None:
         "lambdafs_eks_authentication_mode is CONFIG_MAP and the EKS cluster does not exist yet; expected "
         "API_AND_CONFIG_MAP or API, since nodes cannot join a new cluster otherwise; correct it"
     )
-
-
-def minor_of(version: str) -> tuple[int, ...]:
-    """The components of a version, as a sort key."""
-    return tuple(int(number) for number in version.split(".") if number.isdecimal())
 
 
 def principal_of(arn: str) -> str:

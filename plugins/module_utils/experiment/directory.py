@@ -12,10 +12,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
+from ..common.advice import file_advice
+from ..common.repeated_keys import repeated_key_problems
+from ..common.replacement import replace_file
+from .file import ExperimentError
 
 RUNS = "runs"
 DEFINITION = "experiment.json"

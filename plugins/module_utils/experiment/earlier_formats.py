@@ -11,33 +11,18 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
-    completeness_problems,
-    workload_seconds,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
-    DEFAULT_MAX_FAILED_PERCENT,
-    check_logs,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
-    CONCURRENCY,
-    HOPSFS_CACHE,
-    NAMENODE_MEMORY,
-    SCHEDULER,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, tuning_label
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
-    EARLIER,
-    LATENCY_TABLE,
-    TABLE,
-    stored_rows,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, SEED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import MAX_CONCURRENCY
+
+from ..benchmark.completeness import completeness_problems, workload_seconds
+from ..benchmark.config import HOPSFS, LAMBDAFS
+from ..benchmark.cpu_use import SATURATED_PERCENT
+from ..benchmark.logs import DEFAULT_MAX_FAILED_PERCENT, check_logs
+from ..benchmark.output import Trial
+from ..common.redaction import Redactor
+from ..openwhisk.placement import MAX_CONCURRENCY
+from .axis import CONCURRENCY, HOPSFS_CACHE, NAMENODE_MEMORY, SCHEDULER
+from .directory import EARLIER, LATENCY_TABLE, TABLE, stored_rows
+from .file import PLATFORMS, SEED
+from .tuning import TUNING, tuning_label
 
 # The build of a run from before release 0.3.0
 UNKNOWN = "unknown"

@@ -25,10 +25,10 @@ except ImportError:
 else:
     HAS_MATPLOTLIB = True
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _captions
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of, value_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
+from ..common.advice import pip_install
+from . import captions
+from .axis import label_of, value_text
+from .captions import (
     bottleneck_notes,
     caveats_of,
     condition_notes,
@@ -38,20 +38,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capti
     throughput_notes,
     warning_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import (
-    Panel,
-    lay_out,
-    panel_files,
-    style_handles,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import (
-    Row,
-    grouped,
-    places_of,
-    size_of,
-    values_of,
-)
+from .panel import Panel, lay_out, panel_files, style_handles
+from .paper import paper_notes
+from .report import Row, grouped, places_of, size_of, values_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -60,7 +49,7 @@ if TYPE_CHECKING:
 Series = tuple[str, ...]
 Columns = Mapping[str, tuple[Any, Any, str]]
 
-SYSTEM_NAMES, OPERATION_NAMES = _captions.SYSTEM_NAMES, _captions.OPERATION_NAMES
+SYSTEM_NAMES, OPERATION_NAMES = captions.SYSTEM_NAMES, captions.OPERATION_NAMES
 # By Okabe and Ito, whom colour-blind readers can follow; as many markers as have no factor in common with them
 COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#000000")
 MARKERS = ("o", "s", "^", "D", "v", "P", "X", "*")
@@ -402,12 +391,3 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
         axes.set_xlim(-0.5, len(operations) - 0.5)
     else:
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))
-
-
-# Released names
-LOOK = STYLE
-PERCENTILES: Columns = {
-    "latency_p50_ms": ("solid", "full", "median"),
-    "latency_p95_ms": ("dashed", "bottom", "95th percentile"),
-    "latency_p99_ms": ("dotted", "none", "99th percentile"),
-}

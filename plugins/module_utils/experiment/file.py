@@ -7,7 +7,6 @@ Omitted keys have the defaults of the role `benchmark`, so the file alone determ
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -19,10 +18,11 @@ with suppress(ImportError):  # ansible-core requires it, but ansible-test import
     import yaml
 
 from ansible.module_utils.common.yaml import yaml_load
-from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS, benchmark_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+
+from ..benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
+from ..benchmark.plan import BENCHMARKS, benchmark_problems
+from ..common.repeated_keys import repeated_key_problems
+from .axis import (
     DEPLOYMENT_AXES,
     DEPLOYMENTS,
     HOPSFS_CACHE,
@@ -35,10 +35,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     points_of,
     reported_value,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.properties import (
-    is_property,
-    property_problem,
-)
+from .properties import is_property, property_problem
 
 # System of an experiment: the file system whose VMs and utility it runs on
 PLATFORMS: Mapping[str, str] = {LAMBDAFS: LAMBDAFS, HOPSFS: HOPSFS, HOPSFS_CACHE: HOPSFS}
@@ -169,20 +166,17 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
     """The file's mapping. A byte order mark and any line ends are taken."""
     if len(content) > MAX_BYTES:
         raise ExperimentError([f"{file_name} is too large, expected at most {MAX_BYTES} bytes: shorten it"])
-    encoding = "utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
     try:
-        text = content.decode(encoding)
-    except UnicodeDecodeError as error:
-        place = f"byte {content[error.start]:#04x} at {error.start}"
+        excess = _excess(content)
+        found = None if excess else yaml_load(content)
+    except yaml.reader.ReaderError as error:
+        place = f"byte {error.character:#04x} at {error.position}"
         raise ExperimentError([f"{file_name} has {place}, expected UTF-8: save it in that encoding"]) from error
-    try:
-        excess = _excess(text)
-        found = None if excess else yaml_load(text)
     except Exception as error:  # whichever the YAML library has
         raise ExperimentError([f"{file_name} is not YAML: {' '.join(str(error).split())}: correct it"]) from error
     if excess:
         raise ExperimentError([f"{file_name} {excess}: simplify it"])
-    if repeated := repeated_key_problems(text, file_name):
+    if repeated := repeated_key_problems(content, file_name):
         raise ExperimentError(repeated)
     if not isinstance(found, Mapping):
         kind = "nothing" if found is None else f"a {type(found).__name__}"
@@ -195,13 +189,13 @@ def repeated_file(content: bytes, file_name: str, name: str) -> str:
     return str(yaml.safe_dump({"name": name, **parsed(content, file_name)}, sort_keys=False, allow_unicode=True))
 
 
-def _excess(text: str) -> str:
+def _excess(content: bytes) -> str:
     """The limit that the YAML exceeds once its aliases are expanded, or nothing. Found without expanding them."""
     anchors: dict[str | None, tuple[int, int]] = {}  # number of values, and depth
     unclosed: list[tuple[str | None, int]] = []  # anchor, and the number of values before it
     depths = [0]  # of the deepest value so far in each unclosed collection
     values = 0
-    for event in yaml.parse(text, Loader=yaml.SafeLoader):
+    for event in yaml.parse(content, Loader=yaml.SafeLoader):
         if isinstance(event, yaml.CollectionStartEvent):
             unclosed.append((event.anchor, values))
             depths.append(0)

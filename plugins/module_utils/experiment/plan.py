@@ -9,33 +9,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from statistics import median
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
-    SCALE_OUT,
-    SCHEDULER,
-    axis_of,
-    changes_of,
-    points_of,
-    reported_value,
-    scales_out,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
-    created_inodes,
-    prepared_inodes,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, tuning_label
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
-    FILES,
-    LIMITS,
-    PLATFORMS,
-    RESTARTS,
-    SEED,
-    TREE,
-    settings_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, key_of, successes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import PREPARED, SCRATCH
+from ..benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
+from ..benchmark.plan import BENCHMARKS
+from ..file_system.workspace import PREPARED, SCRATCH
+from .axis import SCALE_OUT, SCHEDULER, axis_of, changes_of, points_of, reported_value, scales_out
+from .capacity import created_inodes, prepared_inodes
+from .file import FILES, LIMITS, PLATFORMS, RESTARTS, SEED, TREE, settings_of
+from .results import Result, key_of, successes
+from .tuning import TUNING, tuning_label
 
 Definition = Mapping[str, Any]
 Run = dict[str, Any]

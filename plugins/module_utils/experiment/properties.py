@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from fnmatch import fnmatchcase
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.manifest import SECRET
+from ..benchmark.manifest import SECRET
 
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*(\.[A-Za-z0-9_-]+)+")
 _NEEDED = (

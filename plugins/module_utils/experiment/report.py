@@ -14,58 +14,28 @@ from pathlib import Path
 from statistics import fmean, harmonic_mean
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import QUEUE_VALUES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
-    DEPLOYMENTS,
-    HOPSFS_NAMENODES,
-    SCHEDULER,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_caveat, build_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._deployments import loaded_columns
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import latency_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import (
-    check_throughputs,
-    left_out,
-    matches_of,
-    valid_measurements,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
-    namenode_price,
-    vm_size,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import (
-    HOPSFS_VCPUS,
-    NAMENODE_VCPUS,
-    Setup,
-    setup_of,
-    write_percent,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import stored_prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
-    DEFINITION,
-    EARLIER,
-    RUNS,
-    experiment_directory,
-    is_kept_report,
-    read_definition,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import (
-    UNKNOWN,
-    planned_labels,
-    stored_cpu_percent,
-    upgraded_definition,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, SEED, ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, key_of, read_results
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.testbeds import testbed_names
+from ..aws.costs import aws_planned_costs
+from ..aws.prices import Prices
+from ..benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
+from ..benchmark.cpu_use import TIERS
+from ..benchmark.output import Trial
+from ..benchmark.plan import BENCHMARKS
+from ..benchmark.queue_use import QUEUE_VALUES
+from ..common.tiers import NDB_GROUPS
+from .axis import DEPLOYMENTS, HOPSFS_NAMENODES, SCHEDULER
+from .builds import build_caveat, build_of
+from .deployments import loaded_columns
+from .directory import DEFINITION, EARLIER, RUNS, experiment_directory, is_kept_report, read_definition
+from .earlier_formats import UNKNOWN, planned_labels, stored_cpu_percent, upgraded_definition
+from .file import PLATFORMS, SEED, ExperimentError
+from .latency import latency_of
+from .matching import check_throughputs, left_out, matches_of, valid_measurements
+from .namenode_prices import namenode_price, vm_size
+from .plan import all_measurements
+from .results import Result, key_of, read_results
+from .setup import HOPSFS_VCPUS, NAMENODE_VCPUS, Setup, setup_of, write_percent
+from .stored_report import stored_prices
+from .testbeds import testbed_names
 
 # The inventory groups that serve each file system. Drivers and clients only generate load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}

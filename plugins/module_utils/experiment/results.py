@@ -15,9 +15,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
+from ..benchmark.output import Trial
+from ..common.advice import file_advice
+from .directory import (
     DEFINITION,
     MANIFEST,
     RUNS,
@@ -28,13 +28,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.direct
     stored_rows,
     write_result,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import (
-    upgraded_manifest,
-    upgraded_outcome,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.summary import SUMMARY, Summary
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.testbeds import testbed_of
+from .earlier_formats import upgraded_manifest, upgraded_outcome
+from .file import ExperimentError
+from .summary import SUMMARY, Summary
+from .testbeds import testbed_of
 
 BEGIN_FORMAT, END_FORMAT = "%Y-%m-%dT%H%M%SZ", "%Y-%m-%dT%H:%M:%SZ"
 NEEDED = (

@@ -15,11 +15,11 @@ from typing import Any
 with suppress(ImportError):  # ansible-core requires it, but ansible-test imports module_utils without it
     import yaml
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.manifest import SECRET
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import Definition, changes_of, points_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import Secret
+from ..benchmark.config import LAMBDAFS
+from ..benchmark.manifest import SECRET
+from ..common.redaction import Redactor
+from ..common.secret_parts import Secret
+from .axis import Definition, changes_of, points_of
 
 _OF_THE_DEPLOYMENT = re.compile(
     r"(lambdafs|driver_vm|eks_openwhisk|file_system|hopsfs_namenode|ndb|zookeeper)_"

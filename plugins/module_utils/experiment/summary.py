@@ -18,14 +18,14 @@ from dataclasses import asdict, astuple
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import has_workload_end
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import Load, load_of_run
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import LEADER_LOG, lines_of, log_files
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial, read_trials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import MANIFEST
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import reported_samples
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ..benchmark.completeness import has_workload_end
+from ..benchmark.logs import LEADER_LOG, lines_of, log_files
+from ..benchmark.output import Trial, read_trials
+from ..benchmark.rate_limiter import Load, load_of_run
+from ..common.advice import abridged, file_advice
+from .directory import MANIFEST
+from .earlier_formats import reported_samples
+from .file import ExperimentError
 
 SUMMARY = "summary.json"
 SECOND_REQUEST = "complete request"

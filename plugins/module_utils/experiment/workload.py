@@ -12,10 +12,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import astuple, dataclass, fields
 from itertools import accumulate
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_vm
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result
+from ..benchmark.config import LAMBDAFS
+from .report import Row
+from .results import Result
 
 _RUN_COLUMNS = ("experiment", "system", "clients", "namenodes", "repetition", "caveat", "axis", "axis_value")
 # After the first released columns, which keep their positions
@@ -57,11 +56,6 @@ def workload_runs(rows: Iterable[Row]) -> list[WorkloadRun]:
         for row in rows
         if row.result and row.operation == "random_workload"
     ]
-
-
-def throughput_of(lines: Iterable[str]) -> list[float]:
-    """Operations that one VM completed in each whole second since the first line of its rate limiter."""
-    return [second.completed for second in load_of_vm(lines)]
 
 
 def _timeline(row: Row, result: Result) -> list[Second]:

@@ -18,14 +18,9 @@ with suppress(ImportError):  # `render` builds no figure then
     from matplotlib.lines import Line2D
     from matplotlib.ticker import MaxNLocator
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of, value_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
-    latency_notes,
-    missing_notes,
-    throughput_notes,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import Panel, lay_out, panel_files
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import (
+from .axis import label_of, value_text
+from .captions import latency_notes, missing_notes, throughput_notes
+from .figure import (
     HAS_MATPLOTLIB,
     OFFERED,
     Columns,
@@ -38,7 +33,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure
     render,
     series_name,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import WorkloadRun
+from .panel import Panel, lay_out, panel_files
+from .workload import WorkloadRun
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

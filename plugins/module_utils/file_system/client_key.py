@@ -8,11 +8,8 @@ import stat
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import write_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
-    KEY_PROPERTY,
-    NDB_CONFIG,
-)
+from .hadoop_config import write_file
+from .hadoop_properties import KEY_PROPERTY, NDB_CONFIG
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

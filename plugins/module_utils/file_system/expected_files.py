@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError, write_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import set_attributes
+from ..vms.files import set_attributes
+from .hadoop_config import ConfigError, write_file
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -20,7 +20,7 @@ def differs(module: AnsibleModule, file: Mapping[str, Any]) -> bool:
 
     Args:
         module: a module in check mode.
-        file: what is expected, as the module `hadoop_config_info` takes it.
+        file: what is expected, as the module `_hadoop_config_info` takes it.
     """
     path = Path(file["path"])
     try:

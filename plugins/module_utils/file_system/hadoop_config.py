@@ -8,18 +8,10 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import hide
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import (
-    UnreadableFile,
-    diff_text,
-    edit,
-    is_secret,
-    parse,
-    with_temporary,
-    without_temporary,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
+from ..common.java_value import as_text
+from ..common.mixed_secrets import hide
+from ..common.replacement import replace_file
+from .hadoop_files import UnreadableFile, diff_text, edit, is_secret, parse, with_temporary, without_temporary
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -81,7 +73,7 @@ def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]
     if changed and not module.check_mode:
         if before_text is not None and not path.is_symlink():  # a secret must not appear under the old permissions
             module.set_fs_attributes_if_different(attributes, changed)
-        put(module, path, after_text.encode(ENCODINGS[file_format]))
+        replace_file(path, after_text.encode(ENCODINGS[file_format]))
     return {
         "changed": module.set_fs_attributes_if_different(attributes, changed),
         "properties": sorted(name for name in {*before, *after} if before.get(name) != after.get(name)),
@@ -103,15 +95,3 @@ def _difference(path: Path, before: Mapping[str, str], after: Mapping[str, str])
         "before": diff_text(before),
         "after": diff_text(after, before),
     }
-
-
-# Released, and kept for code outside the collection
-def write_config(module: AnsibleModule, path: Path, file_format: str) -> dict[str, Any]:
-    """`write_file` with the module's own properties, whose secrets stay hidden."""
-    hide_only_secrets(module, module.params["properties"])
-    return write_file(module, {"path": str(path), "format": file_format, "properties": module.params["properties"]})
-
-
-def hide_only_secrets(module: AnsibleModule, properties: Mapping[str, str]) -> None:
-    """Call `hide_secrets_of` for the properties of one file."""
-    hide_secrets_of(module, [{"properties": properties}])

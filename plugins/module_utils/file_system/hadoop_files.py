@@ -294,7 +294,3 @@ def _edit_properties(text: str, wanted: Mapping[str, str]) -> str:
         kept[-1] += "\n"
     present = {name for _raw, name, _value in lines}
     return "".join(kept) + "".join(f"{property_line(name, wanted[name])}\n" for name in wanted if name not in present)
-
-
-# Released names
-shown = diff_text

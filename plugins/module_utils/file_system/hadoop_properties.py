@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import HOPSFS_PORT, HOPSFS_WEB_PORT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
+from ..common.java_value import as_text
+from ..common.tiers import HOPSFS_PORT, HOPSFS_WEB_PORT
 
 KINDS = ("hdfs_site", "core_site", "ndb_config")
 ROLES = ("client", "namenode", "hopsfs")

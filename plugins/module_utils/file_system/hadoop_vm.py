@@ -15,14 +15,9 @@ from platform import machine
 from shutil import which
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import find_java_8, is_offered
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import unfinished_links
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
-    describe_unit,
-    is_running,
-    parse_properties,
-    read_text,
-)
+from ..software.tree import unfinished_links
+from ..vms.state import describe_unit, is_running, parse_properties, read_text
+from .java import find_java_8, is_offered
 
 METHODS = ("auto", "archive", "preinstalled")
 JDK_METHODS = ("auto", "archive", "package", "preinstalled")

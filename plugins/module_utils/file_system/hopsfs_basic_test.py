@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import own_jars
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._upstream_home import with_link
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, Ran, run_logged
+from ..common.logged_program import CannotStart, Ran, run_logged
+from .hadoop_build import own_jars
+from .upstream_home import with_link
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -126,7 +126,3 @@ def run_module(module: AnsibleModule) -> dict[str, Any]:
             f" read {log} and the logs of the NameNodes"
         )
     return {"successes": verdict.successes, "log": str(log), "output": list(ran.lines)}
-
-
-# Released names
-judge = evaluate

@@ -8,11 +8,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError, read_config
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import UnreadableFile, parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import KEY_PROPERTY
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import DATABASE_NAME, Login
+from ..common.advice import file_advice
+from ..ndb.sql_connection import DATABASE_NAME, Login
+from .hadoop_config import ConfigError, read_config
+from .hadoop_files import UnreadableFile, parse
+from .hadoop_properties import KEY_PROPERTY
 
 HDFS_SITE = "hdfs-site.xml"
 NDB_CONFIG = "ndb-config.properties"
@@ -159,7 +159,3 @@ def _number(
             f"{path}: {name} is {text or 'not set'}, expected {smallest} to {largest}: run the configure stage"
         )
     return int(text)
-
-
-# Released, and kept for code outside the collection
-CORE_SITE = "core-site.xml"

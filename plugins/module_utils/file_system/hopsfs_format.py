@@ -16,31 +16,17 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import try_lock
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_classes import namenode_command
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
-    HDFS_SITE,
-    DatabaseConfig,
-    WrongConfig,
-    read_database_config,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace import (
-    FORMAT_ROW,
-    Namespace,
-    read_namespace,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import Ran, run_logged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import VARIABLES_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import SchemaLock, own_name
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import lock_row
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    PYMYSQL_ERROR,
-    SqlServer,
-    require_pymysql,
-    retry,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..common.file_lock import try_lock
+from ..common.logged_program import Ran, run_logged
+from ..common.polling import poll
+from ..ndb.own_tables import LOCK_TABLE
+from ..ndb.schema.format_default import VARIABLES_TABLE
+from ..ndb.schema.lock import SchemaLock, own_name
+from ..ndb.schema.plan import lock_row
+from ..ndb.sql_connection import PYMYSQL_ERROR, SqlServer, require_pymysql, retry
+from .hadoop_classes import namenode_command
+from .hopsfs_client_config import HDFS_SITE, DatabaseConfig, WrongConfig, read_database_config
+from .hopsfs_namespace import FORMAT_ROW, Namespace, read_namespace
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -336,11 +322,3 @@ def _result(outcome: Outcome) -> dict[str, Any]:
         "output": list(ran.lines[-OUTPUT_SHOWN:]) if ran else [],
         "diff": {"before": describe(outcome.before), "after": describe(after)} if outcome.needed else {},
     }
-
-
-# Released, and kept for code outside the collection
-ARGUMENTS = ("namenode", *OPTIONS)
-
-
-# Released names
-judge = require_success

@@ -13,8 +13,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
+from ..ndb.own_tables import LOCK_TABLE
+from ..ndb.sql_connection import SqlServer
 
 # INodeDirectory.createRootDir: id 1, without a name, below 0
 ROOT_ID, ROOT_PARENT, ROOT_PARTITION = 1, 0, 0

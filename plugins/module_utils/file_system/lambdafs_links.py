@@ -7,13 +7,10 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
-    ClientConfig,
-    DatabaseConfig,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace import Namespace
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import View
+from ..common.advice import abridged
+from ..ndb.management import View
+from .hopsfs_client_config import ClientConfig, DatabaseConfig
+from .hopsfs_namespace import Namespace
 
 NAMES_SHOWN = 5
 CONFIGURE = "run the configure stage"

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_classes import JARS, members_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import has_hadoop
+from .hadoop_classes import JARS, members_of
+from .hadoop_vm import has_hadoop
 
 
 def find_jar(homes: Sequence[Path], main_class: str) -> Path | None:

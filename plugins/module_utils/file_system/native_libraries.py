@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries
+from ..vms import libraries
 
 NDB_CLIENT = "libndbclient.so"
 DEPENDENCIES = "dependencies"

@@ -15,14 +15,11 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, is_distinctive
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files, native_libraries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import has_hadoop
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.native_libraries import (
-    DEPENDENCIES,
-    NDB_CLIENT,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError, file_names
+from ..common.redaction import Redactor, is_distinctive
+from ..software.bundle import BundleError, file_names
+from . import hadoop_files, native_libraries
+from .hadoop_vm import has_hadoop
+from .native_libraries import DEPENDENCIES, NDB_CLIENT
 
 _FORMATS = {".xml": "xml", ".properties": "properties"}
 # Logs, results, version control, and copies of the file with the database password

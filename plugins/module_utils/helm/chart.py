@@ -15,10 +15,11 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtimes_from, values_from
+
+from ..common.merging import merged
+from .client import Helm
+from .credentials import Credentials
+from .images import Source, runtimes_from, values_from
 
 CHART_FILE = "Chart.yaml"
 _IMAGE_PREFIX = re.compile(rb"\{\{-?\s*\.Values\.docker\.registry\.name\s*-?\}\}")
@@ -175,7 +176,3 @@ def _without(content: Any, names: frozenset[str]) -> Any:
     if isinstance(content, dict):
         return {name: _without(value, names) for name, value in content.items() if name not in names}
     return [_without(value, names) for value in content] if isinstance(content, list) else content
-
-
-# Released, and kept for code outside the collection
-ARCHIVE_ENDINGS = (".tgz", ".tar.gz")

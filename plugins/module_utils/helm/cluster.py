@@ -9,12 +9,12 @@ from contextlib import contextmanager
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._drift import drifted_objects
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import HelmError, Target
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Key, Replacement, by_key, parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..common.kubernetes import Release
+from ..common.polling import poll
+from .client import HelmError, Target
+from .drift import drifted_objects
+from .failure_report import report_failure
+from .manifest import Key, Replacement, by_key, parse
 
 POLL_SECONDS = 0.5
 REQUEST_SECONDS = 30

@@ -10,24 +10,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import name_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import _events
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._events import last_warning, one_line
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
-    condition,
-    containers,
-    last_crash,
-    obstacle,
-    phase,
-    running_init_container,
-    state,
-)
+from ..common.kubernetes import name_of
+from .events import last_warning, one_line
+from .pods import condition, containers, last_crash, obstacle, phase, running_init_container, state
 
 Object = Mapping[str, Any]
 _Quotes = Mapping[tuple[str, str], str]
 
 SHOWN = 6
-MESSAGE_LENGTH = _events.MESSAGE_LENGTH
 _PULL_LIMIT = "429 Too Many Requests"
 _PULL_LIMIT_ADVICE = (
     "the nodes have reached a registry's pull limit: set docker.registry.username and "

@@ -113,7 +113,7 @@ def runtime_image(entry: Mapping[str, Any]) -> str:
     return f"{path}:{image.get('tag') or 'latest'}"
 
 
-def _runtime_prefix(entry: Mapping[str, Any], prefix: str) -> str:
+def runtime_prefix(entry: Mapping[str, Any], prefix: str) -> str:
     """Return the prefix that an invoker adds to a runtime's image: none if the image has the key `registry`."""
     return "" if isinstance(entry["image"], Mapping) and entry["image"].get("registry") else prefix
 
@@ -155,7 +155,7 @@ def _containers(item: Any) -> Iterator[Mapping[str, Any]]:
 def _runtimes(container: Mapping[str, Any], kinds: frozenset[str], prefix: str) -> Iterator[str]:
     for family, entry in _runtime_entries(container):
         if entry["kind"] in kinds or (entry.get("default") and f"{family}:default" in kinds):
-            yield _runtime_prefix(entry, prefix) + runtime_image(entry)
+            yield runtime_prefix(entry, prefix) + runtime_image(entry)
 
 
 def _runtime_entries(container: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:

@@ -16,8 +16,9 @@ from urllib.error import HTTPError, URLError
 from urllib.parse import urlencode, urlsplit
 
 from ansible.module_utils.urls import basic_auth_header, open_url
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Image, parsed
+
+from .credentials import Credentials
+from .images import Image, parsed
 
 try:
     from docker.auth import INDEX_URL
@@ -187,7 +188,3 @@ def _token(challenge: str, image: Image, seconds: float, login: str) -> str:
             return ""
         raise URLError(f"{given['realm']} returned HTTP {error.code}") from error
     return str(content.get("token") or content.get("access_token") or "")
-
-
-# Released, and kept for code outside the collection
-ask, ask_all = query_image, query_images

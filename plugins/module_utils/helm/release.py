@@ -9,17 +9,10 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Protocol
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Revision
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import (
-    Replacement,
-    by_key,
-    claim_problems,
-    parse,
-    replacements,
-    shown,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import OWN_KEY, Values, contains
+from ..common.merging import merged
+from .client import Helm, HelmError, Revision
+from .manifest import Replacement, by_key, claim_problems, parse, replacements, shown
+from .values import OWN_KEY, Values, contains
 
 DEPLOYED = "deployed"
 GOOD = {DEPLOYED, "superseded"}
@@ -292,9 +285,3 @@ def _without_origin(values: Values) -> dict[str, Any]:
     found = merged(values)
     found.get(OWN_KEY, {}).pop(ORIGIN, None)
     return found
-
-
-# Released, and kept for code outside the collection
-def with_digest(values: Values, digest: str) -> dict[str, Any]:
-    """`with_chart` of a chart whose origin is not known."""
-    return with_chart(values, digest, "")

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
+from ..common.merging import merged
 
 Values = Mapping[str, Any]
 

@@ -8,28 +8,16 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import SPARE_BYTES, mib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import (
-    Writes,
-    bounds,
-    read_counters,
-    writes_between,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
-    Space,
-    checkpoints_of,
-    read_configuration,
-    read_memory,
-    read_primary_rows,
-    read_tablespaces,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, unmet_conditions
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError, Node
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted, text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
+from ..common.detached_job import no_progress
+from ..common.polling import poll
+from .cluster_view import Cluster, unmet_conditions
+from .management import Management, ManagementError, Node
+from .own_tables import LOCK_TABLE
+from .part_files import SPARE_BYTES, mib
+from .row_bounds import Writes, bounds, read_counters, writes_between
+from .sql_connection import SqlServer, quoted, text
+from .table_checksums import VERSION
+from .tables import (
     DRILL_PREFIX,
     Content,
     Table,
@@ -39,7 +27,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import
     read_databases,
     read_tables,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from .usage import Space, checkpoints_of, read_configuration, read_memory, read_primary_rows, read_tablespaces
 
 # The management server's error while another backup is running
 _BUSY = "A backup is already running"
@@ -264,7 +252,3 @@ def _table_result(backup: Backup, table: Table) -> dict[str, Any]:
         "checksum_version": VERSION,
         "changed": table.full_name in backup.changed,
     }
-
-
-# Released names
-require_calm = require_stable_schema

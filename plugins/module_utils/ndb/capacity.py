@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, TypedDict
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import MIB
+from .parameters import MIB
 
 WARNING_PERCENT = 80
 # NDB allocates several pages at once, so inserts fail before the last byte is used

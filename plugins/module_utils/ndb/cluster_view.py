@@ -8,20 +8,20 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
+from ..common.polling import poll_problems
+from .management import (
     Address,
     Management,
     ManagementError,
     Node,
     PackedConfiguration,
     View,
-    _has_old_endpoints,
     as_result,
     best,
+    has_old_endpoints,
     look_at_all,
     needs_restart,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll_problems
 
 CONDITIONS = ("answering", "started", "stopped", "connected")
 _INTERVAL = 1.0
@@ -127,7 +127,7 @@ def query_configurations(view: View, timeout: float) -> Configurations:
         {node_id: configuration.generation for node_id, configuration in running.items()},
         [node_id for node_id, configuration in running.items() if needs_restart(configuration, current)],
         current.newcomers,
-        [node_id for node_id, configuration in running.items() if _has_old_endpoints(configuration, current)],
+        [node_id for node_id, configuration in running.items() if has_old_endpoints(configuration, current)],
     )
 
 
@@ -159,9 +159,3 @@ def as_summary(cluster: Cluster, configurations: Configurations) -> dict[str, An
         "newcomer_ids": list(configurations.newcomers),
         "live_ids": [node.id for node in cluster.nodes if node.kind == "datanode" and node.connected],
     }
-
-
-# Released names
-ask_cluster = query_cluster
-ask_configurations = query_configurations
-complaints = unmet_conditions

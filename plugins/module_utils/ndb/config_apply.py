@@ -13,15 +13,21 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_earlier, config_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_plan as plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_history import previous_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import disk_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._early_versions import (
-    accepted_parameters,
-    with_restarts_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
+from ..common.replacement import replace_file
+from ..vms.files import set_attributes
+from ..vms.state import read_text
+from . import config_file
+from . import config_plan as plan
+from .cluster_view import query_configurations
+from .config_earlier import Live, Refused, earlier_text, query_any
+from .config_file import ConfiguredNode
+from .config_history import previous_file
+from .config_retained import retained_sizes, size_warnings
+from .disk import disk_of, in_gib
+from .disk_fit import disk_problems
+from .early_versions import accepted_parameters, with_restarts_of
+from .management import Address, Management, ManagementError, View
+from .memory_checks import (
     host_memory_problems,
     inherited_parameters,
     numbers_of,
@@ -29,36 +35,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_check
     usable_mib,
     usage_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import read_data_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import (
-    Live,
-    Refused,
-    earlier_text,
-    query_any,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained import retained_sizes, size_warnings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
-    Address,
-    Management,
-    ManagementError,
-    View,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, MGMD, SQL, of_kind, problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
-    MIB,
-    NAMES,
-    NODE,
-    NONE,
-    InvalidParameter,
-    data_node_parameters,
-    strongest,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import _upgrade_warnings, upgrade_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put, set_attributes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from .memory_report import read_data_memory
+from .nodes import DATANODE, MGMD, SQL, of_kind, problems
+from .parameters import MIB, NAMES, NODE, NONE, InvalidParameter, data_node_parameters, strongest
+from .versions import upgrade_problems, upgrade_warnings
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -159,7 +139,7 @@ def put_in_place(module: AnsibleModule, text: str, differs: bool) -> bool:
     """Write the file unless in check mode; returns whether it changed."""
     path = Path(module.params["path"])
     if differs and not module.check_mode:
-        put(module, path, text.encode())
+        replace_file(path, text.encode())
     if module.check_mode and not path.exists():
         return differs
     return set_attributes(module, path, module.params["owner"], module.params["group"], _MODE, differs)
@@ -260,7 +240,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "parameters": parameters,
         "needed_memory_mb": needed // MIB,
         "needed_disk_gib": in_gib(disk_of(parameters).needed),
-        "unfit": size_notes + _upgrade_warnings(sql_versions, target),
+        "unfit": size_notes + upgrade_warnings(sql_versions, target),
         "content": text,
         "reloaded": reload,
         "diff": difference(values["path"], present, text, [change.text for change in changes] if reload else []),
@@ -316,7 +296,7 @@ def _keep_previous(module: AnsibleModule, live: Live, present: str, restart: str
     if text is None:
         path.unlink(missing_ok=True)
     else:
-        put(module, path, text.encode())
+        replace_file(path, text.encode())
         set_attributes(module, path, values["owner"], values["group"], _MODE, True)
 
 
@@ -357,27 +337,3 @@ def difference(path: str, before: str, after: str, taken_over: list[str]) -> lis
     if taken_over:
         shown.append({"prepared": "".join(f"{line}\n" for line in taken_over)})
     return shown
-
-
-# Released, and kept for code outside the collection
-ask = config_earlier.query
-ran_before = config_earlier.ran_before
-
-
-def full_configuration(module: AnsibleModule, program: str, path: Path) -> dict[int, ConfiguredNode]:
-    """Return `with_defaults` for the text of a file."""
-    return with_defaults(module, program, read_text(path) or "")
-
-
-def compare(module: AnsibleModule, live: Live, text: str) -> Comparison:
-    """Call `read_both` with this VM's file as the earlier one."""
-    return read_both(module, live, _own_text(module, live), text)
-
-
-def known_before(module: AnsibleModule, live: Live) -> Mapping[int, ConfiguredNode]:
-    """The nodes of the existing cluster, as far as this VM knows them."""
-    return live.configuration or config_file.parse(_own_text(module, live))
-
-
-def _own_text(module: AnsibleModule, live: Live) -> str:
-    return earlier_text({**module.params, "data_node_ids": []}, live)

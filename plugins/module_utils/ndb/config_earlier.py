@@ -9,16 +9,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
-    Address,
-    Management,
-    ManagementError,
-    Node,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MGMD, of_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from ..vms.state import read_text
+from . import config_file
+from .config_file import ConfiguredNode
+from .management import Address, Management, ManagementError, Node
+from .nodes import MGMD, of_kind
 
 
 class Refused(Exception):
@@ -111,8 +106,3 @@ def earlier_text(values: Mapping[str, Any], live: Live) -> str:
             "the settings"
         )
     return text
-
-
-# Released names
-ask = query
-ask_any = query_any

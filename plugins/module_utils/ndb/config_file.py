@@ -8,22 +8,8 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import (
-    DATANODE,
-    FIRST_ID,
-    LAST_ID,
-    MAX_ID,
-    MGMD,
-    SQL,
-    of_kind,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
-    NODE,
-    NONE,
-    SYSTEM,
-    number_of,
-    restart_of,
-)
+from .nodes import DATANODE, FIRST_ID, LAST_ID, MAX_ID, MGMD, SQL, of_kind
+from .parameters import NODE, NONE, SYSTEM, number_of, restart_of
 
 API = "api"
 # Keeps a data node out of all node groups until it is added to one
@@ -67,7 +53,7 @@ def api_ids(nodes: Sequence[Mapping[str, Any]], layout: Layout) -> list[int]:
     return [*beyond, *range(last_sql + 1, MAX_ID + 1)]
 
 
-def _ndb_api_slots(sql_nodes: int, reserved_data_nodes: int | str | None = None) -> int:
+def ndb_api_slots(sql_nodes: int, reserved_data_nodes: int | str | None = None) -> int:
     """The number of API slots of a cluster that does not exist yet."""
     reserved = Layout.reserved_data_nodes if reserved_data_nodes is None else int(reserved_data_nodes)
     return MAX_ID - LAST_ID[MGMD] - reserved - sql_nodes

@@ -7,15 +7,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import Change, ConfiguredNode, of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, MGMD, TITLES, of_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
-    INITIAL,
-    NODE,
-    RESTARTS,
-    SYSTEM,
-    number_of,
-)
+from .config_file import Change, ConfiguredNode, of
+from .nodes import DATANODE, MGMD, TITLES, of_kind
+from .parameters import INITIAL, NODE, RESTARTS, SYSTEM, number_of
 
 if TYPE_CHECKING:
     Configuration = Mapping[int, ConfiguredNode]
@@ -158,12 +152,3 @@ def shape_problems(
         *(move_problems(before, after) or _replacement_problems(before, after, in_contact)),
         *removal_problems(before, after, in_contact),
     ]
-
-
-# Released names
-newcomers = new_node_ids
-moved_refusals = move_problems
-removal_refusals = removal_problems
-replica_refusals = replica_problems
-restart_refusals = restart_problems
-shape_refusals = shape_problems

@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode, of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import INITIAL, number_of
+from .config_file import ConfiguredNode, of
+from .nodes import DATANODE
+from .parameters import INITIAL, number_of
 
 _AUTOMATIC, _CPUS, _THREADS, _REDO = (
     "AutomaticThreadConfig",
@@ -68,8 +68,3 @@ def size_warnings(kept: Mapping[str, int], parameters: Mapping[str, str], fittin
             f"initial restart, set ndb_mgmd_confirm_restart={INITIAL}"
         )
     return found
-
-
-# Released names
-standing = retained_sizes
-unfitting = size_warnings

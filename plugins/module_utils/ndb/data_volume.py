@@ -10,13 +10,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import FSTAB, MOUNTS, mount_entry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import _blank_disks
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._blank_disks import content, require_blank
+from ..common.mounts import FSTAB, MOUNTS, mount_entry
+from ..vms.blank_disks import content, require_blank
 
 LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,MOUNTPOINT,SIZE")
 FINDMNT = ("findmnt", "--noheadings", "--nofsroot", "--output", "SOURCE", "--target")
-WIPEFS = _blank_disks.WIPEFS
 # EC2 gives its NVMe disks two models: this one, and "Amazon Elastic Block Store"
 INSTANCE_STORE_MODEL = "Amazon EC2 NVMe Instance Storage"
 # cloud-init's copy of the EC2 metadata, needed because disks of older instance types have no model
@@ -182,7 +180,8 @@ def data_volume(
     )
 
 
-def _size_bytes(device: str, run: Callable[[Sequence[str]], str]) -> int:
+def size_bytes(device: str, run: Callable[[Sequence[str]], str]) -> int:
+    """The size of a block device."""
     return int(run(["lsblk", "--bytes", "--nodeps", "--noheadings", "--output", "SIZE", device]))
 
 
@@ -206,6 +205,6 @@ def mount_of(device: str, directory: Path, mounts: Path = MOUNTS, fstab: Path = 
     return mount_entry(fstab, directory) if is_mounted else []
 
 
-def _is_volume_missing(device: str, directory: Path, label: str, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> bool:
+def is_volume_missing(device: str, directory: Path, label: str, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> bool:
     """Whether fstab expects the data volume at a directory, but no disk can be mounted there."""
     return not device and mount_entry(fstab, directory)[:1] == [f"LABEL={label}"] and not mount_entry(mounts, directory)

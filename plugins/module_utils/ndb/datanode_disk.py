@@ -8,17 +8,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import room_bytes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
-    INSTANCE_DATA,
-    _is_volume_missing,
-    _size_bytes,
-    data_volume,
-    is_temporary,
-    mount_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import has_file_system, known_ids
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from ..vms.state import read_text
+from .data_volume import INSTANCE_DATA, data_volume, is_temporary, is_volume_missing, mount_of, size_bytes
+from .datanode_state import has_file_system, known_ids
+from .disk_usage import room_bytes
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -33,7 +26,7 @@ OPTIONS: dict[str, dict[str, Any]] = {
 
 
 def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str, Any]:
-    """What the module `ndb_datanode_info` returns for the values of OPTIONS.
+    """What the module `_ndb_datanode_info` returns for the values of OPTIONS.
 
     Raises:
         ValueError: the data volume cannot be determined, or the file of known nodes cannot be read.
@@ -51,11 +44,11 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
         module.warn(warning)
     return {
         # A data volume counts with its full size, as in the check before it is created
-        "room_mb": (_size_bytes(device, run) if device else room_bytes(data_dir)) >> 20,
+        "room_mb": (size_bytes(device, run) if device else room_bytes(data_dir)) >> 20,
         "has_data": has_data,
         "known_ids": known_ids(Path(values["known_file"])),
         "device": device,
         "mount": mount_of(device, data_dir) if device else [],
-        "volume_missing": _is_volume_missing(device, data_dir, values["label"]),
+        "volume_missing": is_volume_missing(device, data_dir, values["label"]),
         "temporary": has_data and is_temporary(data_dir, run, instance_data),
     }

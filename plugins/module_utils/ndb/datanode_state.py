@@ -8,8 +8,6 @@ import json
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import data_volume
-
 
 def file_system_dir(data_dir: Path, node_id: int) -> Path:
     """Where a data node keeps its data, in its DataDir."""
@@ -74,8 +72,3 @@ def restart_rounds(pending: Collection[int], groups: Mapping[str, Sequence[int]]
     if ungrouped:
         rounds[:1] = [[*ungrouped, *(rounds[0] if rounds else [])]]
     return rounds
-
-
-# Released, and kept for code outside the collection
-Disks = data_volume.Disks
-find_disks = data_volume.find_disks

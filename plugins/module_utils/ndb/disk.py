@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import GIB, MIB, number_of
+from .parameters import GIB, MIB, number_of
 
 # NDB's own defaults, for parameters that are not given
 _DEFAULTS = {

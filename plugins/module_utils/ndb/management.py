@@ -243,7 +243,7 @@ def needs_restart(running: PackedConfiguration, current: PackedConfiguration) ->
     return essence(running) != essence(current)
 
 
-def _has_old_endpoints(running: PackedConfiguration, current: PackedConfiguration) -> bool:
+def has_old_endpoints(running: PackedConfiguration, current: PackedConfiguration) -> bool:
     """Whether a node with the `running` configuration knows a data node, or all managers, at old addresses."""
     known, present = (
         {values.get(_HOST_KEY) for values in one.nodes.values() if values.get(_TYPE_KEY) == _MGM_NODE}
@@ -351,20 +351,6 @@ class Management:
         answer = self.do("stop v2", {"node": _ids(node_ids), "abort": int(abort), "force": int(force)})
         return int(answer["stopped"])
 
-    def stop_data_nodes(self) -> int:
-        """Stop all data nodes after a checkpoint, so that nothing is lost; returns how many."""
-        return int(self.do("stop all", {"abort": 0, "stop": "db"})["stopped"])
-
-    def restart_nodes(self, node_ids: Sequence[int], *, no_start: bool = False) -> int:
-        """Restart nodes; returns how many. With `no_start` they wait to be started."""
-        arguments = {"node": _ids(node_ids), "initialstart": 0, "nostart": int(no_start), "abort": 0, "force": 0}
-        return int(self.do("restart node v2", arguments)["restarted"])
-
-    def restart_data_nodes(self, *, no_start: bool = False) -> int:
-        """Restart all data nodes after a checkpoint; returns how many. With `no_start` they wait to be started."""
-        arguments = {"initialstart": 0, "nostart": int(no_start), "abort": 0}
-        return int(self.do("restart all", arguments)["restarted"])
-
     def start_backup(self, backup_id: int) -> None:
         """Take a backup of all tables as of its end, and wait for it to finish."""
         self.do("start backup", {"completed": 2, "backupid": backup_id, "backuppoint": 0})
@@ -372,10 +358,6 @@ class Management:
     def abort_backup(self, backup_id: int) -> None:
         """Abort a backup; does nothing if it is not running."""
         self.do("abort backup", {"id": backup_id})
-
-    def start_node(self, node_id: int) -> None:
-        """Start a data node whose process waits to be started."""
-        self.do("start", {"node": node_id})
 
 
 def _ids(node_ids: Sequence[int]) -> str:

@@ -12,8 +12,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Node
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import quoted
+from .management import Node
+from .sql_connection import quoted
 
 # Node groups by table (type 2) and unique index (type 3), as reported by the data nodes
 SPREAD_QUERY = """

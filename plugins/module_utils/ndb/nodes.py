@@ -13,8 +13,8 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._ndb_limits import MAX_DATA_NODES, REPLICAS
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import tier_index
+from ..common.ndb_limits import MAX_DATA_NODES, REPLICAS
+from ..common.tier_index import tier_index
 
 MGMD = "mgmd"
 DATANODE = "datanode"

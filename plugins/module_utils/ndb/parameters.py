@@ -277,7 +277,7 @@ def fixed_memory(values: Mapping[str, int]) -> int:
     return _buffers(values) + (values.get("TransactionMemory") or records) + own
 
 
-def _earlier_fixed_memory(values: Mapping[str, int]) -> int:
+def earlier_fixed_memory(values: Mapping[str, int]) -> int:
     """The lower estimate from which releases up to 0.3.0 computed DataMemory."""
     records = values.get("TransactionMemory") or values.get("MaxNoOfConcurrentOperations", 32768) * KIB
     return _buffers(values) + records + (320 + (threads(values) - 2) * 24) * MIB
@@ -368,3 +368,13 @@ def data_node_parameters(
             "parameters, or use a larger VM"
         )
     return dict(sorted(values.items())), needed
+
+
+def needed_memory_mib(given: Mapping[str, Any], deployments: int) -> int:
+    """MiB that a data node with these parameters needs at least.
+
+    Raises:
+        InvalidParameter: a parameter is out of range.
+    """
+    _values, needed = data_node_parameters(given, 0, 0, deployments)
+    return needed // MIB

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import os
-import typing
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from importlib.util import find_spec
@@ -14,27 +13,13 @@ from platform import machine
 from shutil import which
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._foreign_mysql import (
-    PACKAGE_DIRS,
-    is_foreign_server,
-    package_conflicts,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import (
-    NO_VERSIONS,
-    is_repository_disabled,
-    package_versions,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import SERVER_NAMES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries as vm_libraries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import state as vm_state
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.libraries import is_binary
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import server_processes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
-    describe_unit,
-    memory_mb,
-    read_text,
-    user_exists,
-)
+from ..vms import libraries as vm_libraries
+from ..vms.libraries import is_binary
+from ..vms.processes import server_processes
+from ..vms.state import describe_unit, memory_mb, read_text, user_exists
+from .foreign_mysql import PACKAGE_DIRS, is_foreign_server, package_conflicts
+from .foreign_servers import SERVER_NAMES
+from .packages import NO_VERSIONS, is_repository_disabled, package_versions
 
 METHODS = ("auto", "archive", "package", "preinstalled")
 PLUGIN_DIRS = ("lib/plugin", "lib/mysql/plugin")
@@ -223,13 +208,3 @@ def describe(
         "pymysql": find_spec("pymysql") is not None,
         "apt": apt,
     }
-
-
-# Released, and kept for code outside the collection
-RUN_DIR = vm_state.RUN_DIR
-Run = typing.Callable[[typing.Sequence[str]], str]
-
-
-def missing_libraries(text: str) -> list[str]:
-    """The missing libraries in the output of `ldd`."""
-    return list(vm_libraries.read_ldd(text).missing)

@@ -16,8 +16,9 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import advice, is_lost, is_temporary
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+
+from ..common.tls import client_context
+from .sql_errors import advice, is_lost, is_temporary
 
 try:
     import pymysql
@@ -260,10 +261,6 @@ def retry(call: Callable[[], T], patience: float) -> T:
                 raise
         threading.Event().wait(pause)
         pause = min(pause * 2, LONGEST_PAUSE)
-
-
-# Released names
-patiently = retry
 
 
 def text(value: Any) -> str:

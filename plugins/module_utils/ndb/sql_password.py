@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
+from .sql_connection import SqlServer
 
 try:
     from ansible_collections.ansible.mysql.plugins.module_utils.implementations.mysql.hash import (

@@ -8,14 +8,9 @@ import time
 import uuid
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.capacity import memory_shortages
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory import memory_by_node
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    Login,
-    SqlError,
-    SqlServer,
-    retry,
-)
+from .capacity import memory_shortages
+from .memory import memory_by_node
+from .sql_connection import Login, SqlError, SqlServer, retry
 
 # A table of HopsFS that the file systems do not read
 TABLE = "hdfs_path_memcached"

@@ -13,17 +13,11 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken, mark_of, name_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import OWN_TABLES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION, read_checksum
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    SqlError,
-    SqlServer,
-    quoted,
-    retry,
-    text,
-)
+from ..common.detached_job import no_progress
+from .drill_marks import NameTaken, mark_of, name_problems
+from .own_tables import OWN_TABLES
+from .sql_connection import SqlError, SqlServer, quoted, retry, text
+from .table_checksums import VERSION, read_checksum
 
 MARK = "lambdafs_restore"
 """A marker database that exists while others are being restored."""
@@ -36,12 +30,6 @@ SELECT TABLE_SCHEMA, TABLE_NAME FROM information_schema.TABLES
 WHERE ENGINE = 'ndbcluster' AND TABLE_SCHEMA NOT IN ('mysql', 'sys', 'ndbinfo', '{MARK}')
 ORDER BY TABLE_SCHEMA, TABLE_NAME
 """  # noqa: S608 - the name is ours
-# Every insert, update or delete increments one of these counters; they reset when a data node restarts
-_CHANGES = """
-SELECT SUBSTRING_INDEX(fq_name, '/', 1), SUBSTRING_INDEX(fq_name, '/', -1),
-  SUM(tot_key_inserts + tot_key_updates + tot_key_writes + tot_key_deletes)
-FROM ndbinfo.operations_per_fragment WHERE type = 'User table' GROUP BY fq_name
-"""
 _NO_KEY_FOR_AUTO_INCREMENT = 1075
 # The next auto-increment value, which changes with new rows
 _NEXT = re.compile(r"(?m)^(\) ENGINE=\w+) AUTO_INCREMENT=\d+")
@@ -105,11 +93,6 @@ def read_tables(server: SqlServer, databases: Sequence[str] = ()) -> list[Table]
         for pair in names
         if not databases or pair[0] in databases
     ]
-
-
-def read_changes(server: SqlServer) -> dict[str, int]:
-    """A counter for each table that changes whenever a row changes."""
-    return {f"{text(database)}.{text(name)}": int(number) for database, name, number in server.query(_CHANGES)}
 
 
 def read_content(
@@ -262,10 +245,6 @@ class TableCreator:
         if is_being_restored(self._server):
             self._do(f"DROP DATABASE IF EXISTS {quoted(MARK)}")
 
-    # Released names
-    make_bare = create_without_keys
-    make_whole = finish
-
 
 def missing_keys(wanted: Sequence[Table], present: Sequence[Table]) -> list[str]:
     """The statements that add the missing unique keys, and then the missing foreign keys."""
@@ -278,7 +257,3 @@ def missing_keys(wanted: Sequence[Table], present: Sequence[Table]) -> list[str]
                 name = quoted(table.database, table.name)
                 statements.append(f"ALTER TABLE {name} {', '.join(f'ADD {line}' for line in missing)}")
     return statements
-
-
-# Released names
-Maker = TableCreator

@@ -56,7 +56,7 @@ def _skipped_series(version: str, goal: int) -> str:
     return next(skipped, "")
 
 
-def _upgrade_warnings(running: Iterable[str], wanted: str) -> list[str]:
+def upgrade_warnings(running: Iterable[str], wanted: str) -> list[str]:
     """A warning for an upgrade to a series whose path Oracle had not published when this release was made."""
     goal = _series_of(wanted)
     earlier = sorted({version for version in running if () < _series_of(version) < goal})
@@ -97,7 +97,3 @@ def upgrade_problems(running: Iterable[str], wanted: str) -> list[str]:
                 "cannot be downgraded: choose the running release"
             )
     return found
-
-
-# Released names
-upgrade_refusals = upgrade_problems

@@ -140,7 +140,7 @@ def _headroom_mb(pod: Room) -> int:
     return min(_HEADROOM_MB, pod.memory_mib - 1)
 
 
-def _missing_headroom_mb(pool_mb: int, pod: Room) -> int:
+def missing_headroom_mb(pool_mb: int, pod: Room) -> int:
     """Return the memory that a pool full of NameNodes lacks for small actions. Without it, a NameNode is evicted."""
     return max(_headroom_mb(pod) - pool_mb % pod.memory_mib, 0)
 

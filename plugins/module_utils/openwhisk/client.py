@@ -20,7 +20,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote, urlencode, urlsplit
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+from ..common.tls import client_context
 
 _CHUNK = 256 * 1024
 # Responses up to this size are read, so that the connection can be reused
@@ -29,7 +29,7 @@ _SMALL = 64 * 1024
 _TRANSIENT = ((409, "concurrent modification"), (400, "error processing your request"))
 _UNAVAILABLE = (502, 503, 504)
 # The queue returns a NameNode's error status only to a request with this header
-_WANTS_STATUS = "X-Queue-Wants-Status"
+WANTS_STATUS = "X-Queue-Wants-Status"
 _TITLE = re.compile(rb"<title>\s*(.*?)\s*</title>", re.IGNORECASE | re.DOTALL)
 
 
@@ -209,7 +209,7 @@ class Client:
         target = f"{path}?{urlencode({name: _text(value) for name, value in query.items()})}" if query else path
         label = f"{method} {path}"
         headers = dict(self._headers if authorized else self._web_headers)
-        headers[_WANTS_STATUS] = "true"
+        headers[WANTS_STATUS] = "true"
         if body is not None:
             headers.update({"Content-Type": "application/json", "Content-Length": str(len(body))})
         try:
@@ -291,9 +291,3 @@ def _error_for(label: str, status: int, message: str) -> WhiskError:
     if status in _UNAVAILABLE or any(status == code and text in message.lower() for code, text in _TRANSIENT):
         return Retryable(f"{label}: HTTP {status}: {message}")
     return Refused(label, status, message)
-
-
-# Released names
-PIECE = _CHUNK
-Answer = Response
-words_of = error_message

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import is_api_key
+from ..common.redaction import HIDDEN
+from .keys import is_api_key
 
 _KEY_ANNOTATION = "require-whisk-auth"
 CODE_ANNOTATION = "lambdafs.cluster/code-sha256"

@@ -12,27 +12,10 @@ from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import (
-    Client,
-    Pieces,
-    Refused,
-    Retryable,
-    WhiskError,
-    api_path,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import (
-    Change,
-    Registered,
-    Wanted,
-    creation,
-    from_action,
-    from_list,
-    is_equal,
-    removal,
-    update,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.jar import sha256_of_code
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.platform import DEFAULT_NAMESPACE
+from .client import Client, Pieces, Refused, Retryable, WhiskError, api_path
+from .deployment import Change, Registered, Wanted, creation, from_action, from_list, is_equal, removal, update
+from .jar import sha256_of_code
+from .platform import DEFAULT_NAMESPACE
 
 T = TypeVar("T")
 R = TypeVar("R")

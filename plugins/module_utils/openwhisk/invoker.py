@@ -8,8 +8,8 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION, ENVIRONMENT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
+from ..common.kubernetes import CONFIGURATION, ENVIRONMENT
+from ..helm.credentials import Credentials
 
 FILES = {
     "hdfs-site.xml": "/conf/hdfs-site.xml",

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Access, Client, parse_host, trust
+from .client import Access, Client, parse_host, trust
 
 CONNECTION: dict[str, dict[str, Any]] = {
     "api_host": {"type": "str", "required": True},

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Client, api_path
+from .client import Client, api_path
 
 _MEGABYTE = 1024 * 1024
 DEFAULT_NAMESPACE = "_"

@@ -11,22 +11,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import (
-    Client,
-    Pieces,
-    Refused,
-    Retryable,
-    WhiskError,
-    api_path,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import as_pairs, web_annotations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.platform import (
-    DEFAULT_NAMESPACE,
-    Platform,
-    read_platform,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.survey import web_path
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..common.polling import poll
+from .client import Client, Pieces, Refused, Retryable, WhiskError, api_path
+from .deployment import as_pairs, web_annotations
+from .platform import DEFAULT_NAMESPACE, Platform, read_platform
+from .survey import web_path
 
 _CODE = {
     "nodejs": "function main(params) { return { body: { nonce: params.nonce } } }\n",

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, _runtime_prefix, runtime_image
+from ..helm.credentials import Credentials
+from ..helm.images import Source, runtime_image, runtime_prefix
 
 ROLE = "openwhisk-role"
 LITTLE = {"cpu": "1m", "memory": "16Mi"}
@@ -26,7 +26,7 @@ def image_puller(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], settings: 
     prefix = Credentials.of(settings.get("docker_registry")).prefix(source.registry)
     images = sorted(
         {
-            _runtime_prefix(entry, prefix) + ":".join(source.named(*runtime_image(entry).rsplit(":", 1)))
+            runtime_prefix(entry, prefix) + ":".join(source.named(*runtime_image(entry).rsplit(":", 1)))
             for entries in runtimes.values()
             for entry in entries
         }
@@ -41,10 +41,10 @@ def image_puller(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], settings: 
         }
         for number, image in enumerate(images)
     ]
-    return _on_invoker_nodes(f"{settings['release']}-runtime-images", {"containers": containers}, settings)
+    return on_invoker_nodes(f"{settings['release']}-runtime-images", {"containers": containers}, settings)
 
 
-def _on_invoker_nodes(name: str, pod: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any]:
+def on_invoker_nodes(name: str, pod: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any]:
     """A DaemonSet that runs a pod wherever actions can run."""
     label = settings["invoker_label"]
     spec: dict[str, Any] = {

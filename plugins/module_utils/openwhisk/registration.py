@@ -9,32 +9,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Client
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import (
-    NAME,
-    Change,
-    Registered,
-    Wanted,
-    beyond,
-    key_annotations,
-    limits_of,
-    names_of,
-    web_annotations,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployments import (
-    Deployments,
-    Interrupted,
-    Plan,
-    unsettled,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.jar import CODE_BYTES, Jar, read_jar
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.platform import (
-    Platform,
-    namespace_problems,
-    platform_problems,
-    read_platform,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ..common.polling import poll
+from .client import Client
+from .deployment import NAME, Change, Registered, Wanted, beyond, key_annotations, limits_of, names_of, web_annotations
+from .deployments import Deployments, Interrupted, Plan, unsettled
+from .jar import CODE_BYTES, Jar, read_jar
+from .platform import Platform, namespace_problems, platform_problems, read_platform
 
 _MEBIBYTE = 1024 * 1024
 _LIMITS = ("memory", "concurrency", "timeout", "log_limit")
@@ -168,7 +148,3 @@ def result_of(registration: Registration) -> dict[str, Any]:
         "deployments": [deployment.as_result() for deployment in registration.present],
         "diff": [change.diff for change in done.changes],
     }
-
-
-# Released name
-wish_problems = deployment_problems

@@ -7,15 +7,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import (
-    Client,
-    Refused,
-    Retryable,
-    api_path,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import Registered, beyond
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployments import Deployments, each
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.platform import read_platform
+from .client import Client, Refused, Retryable, api_path
+from .deployment import Registered, beyond
+from .deployments import Deployments, each
+from .platform import read_platform
 
 DEFAULT_PACKAGE = "default"
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan import ROLE_TAGS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import PATIENCE_SECONDS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import controller_options, queue_values
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
+from ..aws.network.subnet_plan import ROLE_TAGS
+from ..common.merging import merged
+from .haproxy import PATIENCE_SECONDS
+from .invoker import invoker_options
+from .queue import controller_options, queue_values
 
 Settings = Mapping[str, Any]
 Values = dict[str, Any]

@@ -14,27 +14,13 @@ from ipaddress import IPv6Address, ip_address
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import (
-    FIREWALL_UNIT,
-    NODE_EXPORTER_LINK,
-    SIGNATURES,
-    SQL_EXPORTER_FILE,
-    SQL_EXPORTER_QUERY,
-    UNIT_DIR,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
-    MEMBERS,
-    TABLE,
-    TABLE_FILE,
-    Table,
-    is_ours,
-    refused_ports,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import read_installed
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import server_processes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from ..common.addresses import is_public
+from ..common.advice import abridged
+from ..vms.installed import read_installed
+from ..vms.processes import server_processes
+from ..vms.state import read_text
+from .firewall_table import MEMBERS, TABLE, TABLE_FILE, Table, is_ours, refused_ports
+from .units import FIREWALL_UNIT, NODE_EXPORTER_LINK, SIGNATURES, SQL_EXPORTER_FILE, SQL_EXPORTER_QUERY, UNIT_DIR
 
 UNIT_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}"
 NODE_EXPORTER_PORT, SQL_EXPORTER_PORT = 9100, 9237

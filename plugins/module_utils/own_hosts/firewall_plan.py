@@ -8,9 +8,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import IPv4Network
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import server_ports
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import Table
+from .firewall_table import Table
+from .obstacles import server_ports
+from .plan import Plan
 
 # A λFS client takes the first free port from 6000 to 6998. The whole range would include those of Kubernetes and Redis
 _CLIENT_PORTS = range(6000, 6064)

@@ -7,23 +7,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import UNIT_FILE, FirewallHost
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
-    SETS,
-    TABLE,
-    TABLE_FILE,
-    Table,
-    is_loaded,
-    is_ours,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
-    OWNER_FILE,
-    is_same_deployment,
-    remember,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import is_settled, parse_properties, read_text
+from ..vms.files import ensure
+from ..vms.installed import OWNER_FILE, is_same_deployment, remember
+from ..vms.state import is_settled, parse_properties, read_text
+from .firewall_host import UNIT_FILE, FirewallHost
+from .firewall_table import SETS, TABLE, TABLE_FILE, Table, is_loaded, is_ours
+from .units import FIREWALL_UNIT
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

@@ -17,24 +17,18 @@ from pathlib import Path
 from typing import TypeVar
 from urllib.parse import urlsplit
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._announced_address import (
-    announced_address,
-    mismatch,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
+from ..common.polling import poll
+from ..file_system.announced_address import announced_address, mismatch
+from ..file_system.hopsfs_client_config import (
     ClientConfig,
     DatabaseConfig,
     WrongConfig,
     read_client_config,
     read_database_config,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace import read_namespace
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_invocation import (
-    Caller,
-    body_of,
-    problem_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_links import (
+from ..file_system.hopsfs_namespace import read_namespace
+from ..file_system.lambdafs_invocation import Caller, body_of, problem_of
+from ..file_system.lambdafs_links import (
     CONFIGURE,
     Fault,
     action_faults,
@@ -50,25 +44,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambd
     tree_fault,
     zookeeper_fault,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import look_at_all, parse_connectstring
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, SqlServer
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_probe import MEMORY, TABLEACCESS_DENIED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import (
-    Access,
-    Client,
-    Pieces,
-    Retryable,
-    WhiskError,
-    parse_host,
-    trust,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import ConnectionFailed, session
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.tree import (
-    KazooTree,
-    existing_paths,
-    wanted_paths,
-)
+from ..ndb.management import look_at_all, parse_connectstring
+from ..ndb.sql_connection import SqlError, SqlServer
+from ..ndb.sql_probe import MEMORY, TABLEACCESS_DENIED
+from ..openwhisk.client import Access, Client, Pieces, Retryable, WhiskError, parse_host, trust
+from ..zookeeper.kazoo import ConnectionFailed, session
+from ..zookeeper.tree import KazooTree, existing_paths, wanted_paths
 
 ACTION_PREFIX = "namenode"
 # The λFS client gives up after this many ports

@@ -9,39 +9,17 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT
-from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
-from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
-    FAILED,
-    MAX_ACTIVITIES,
-    can_pass,
-    lasting_failure,
-    launch_problem,
-    status_message,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import MARKET
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    OWNER_SPEC,
-    Owner,
-    Resource,
-    belongs_to,
-    items_of,
-    to_resource,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
-    THREADS,
-    Clients,
-    connect,
-    list_resources,
-    read_pages,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import launched_by, waited_for
+
+from ..aws.deployment.kinds import KINDS_BY_NAME, OWNER_SPEC, Owner, Resource, belongs_to, items_of, to_resource
+from ..aws.deployment.listing import THREADS, Clients, connect, list_resources
+from ..common.aws_calls import LISTING_TIMEOUT, read_pages, retried
+from ..common.consistency import once_known
+from ..common.launch_failures import FAILED, MAX_ACTIVITIES, can_pass, lasting_failure, launch_problem, status_message
+from ..common.polling import poll
+from ..common.spot import MARKET
+from .plan import launched_by, waited_for
 
 POLL_INTERVAL = 3.0
 GROUPS = "auto_scaling_groups"
@@ -63,8 +41,8 @@ def read_all_pages(client: Any, operation: str, arguments: Mapping[str, Any]) ->
 
     Raises AnsibleAWSError, which names the operation, when AWS refuses or cannot be reached.
     """
-    handler = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
-    pages: list[dict[str, Any]] = handler(AWSRetry.jittered_backoff()(read_pages))(client, operation, arguments)
+    purpose = f"call {operation} with {dict(arguments)}"
+    pages: list[dict[str, Any]] = retried(read_pages, purpose)(client, operation, arguments)
     return pages
 
 
@@ -113,8 +91,8 @@ def read_first_page(client: Any, operation: str, arguments: Mapping[str, Any]) -
 
     Raises AnsibleAWSError, which names the operation, when AWS refuses or cannot be reached.
     """
-    handler = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
-    answer: dict[str, Any] = once_known(handler(AWSRetry.jittered_backoff()(getattr(client, operation))), **arguments)
+    purpose = f"call {operation} with {dict(arguments)}"
+    answer: dict[str, Any] = once_known(retried(getattr(client, operation), purpose), **arguments)
     return answer
 
 
@@ -222,9 +200,3 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
         ]
         raise AnsibleAWSError(message="; ".join(lines))
     return {"states": states}
-
-
-# Released names
-ACTIVITIES_LOOKED_AT = MAX_ACTIVITIES
-ask = read_all_pages
-ask_once = read_first_page

@@ -10,10 +10,10 @@ import base64
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import MARKET, SPOT_REQUEST, has_own_spot_options
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import updated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import marked_keys, operator_user_data
+from ..aws.compute.instance_plan import root_volume
+from ..aws.tags.plan import updated
+from ..common.spot import MARKET, SPOT_REQUEST, has_own_spot_options
+from ..vms.operator_keys import marked_keys, operator_user_data
 
 Resource = Mapping[str, Any]
 Tier = Mapping[str, Any]

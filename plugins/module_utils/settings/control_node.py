@@ -9,7 +9,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from shutil import which
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
+from ..common.advice import pip_install
 
 _PIP = f"run {pip_install('requirements.in')}"
 _OPENSSH = "install the package openssh-client (openssh-clients on RPM systems)"

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from ipaddress import IPv4Network, ip_network
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import as_list
+from .text import as_list
 
 # The special-purpose ranges of RFC 6890 that are not routed on the internet, and multicast
 _RESERVED = """0.0.0.0/8 10.0.0.0/8 100.64.0.0/10 127.0.0.0/8 169.254.0.0/16 172.16.0.0/12 192.0.0.0/24 192.0.2.0/24
@@ -24,8 +24,10 @@ def is_refused(cidr: str) -> bool:
     return not isinstance(network, IPv4Network) or any(network.subnet_of(IPv4Network(one)) for one in _RESERVED.split())
 
 
-def endpoint_ranges(operator_cidrs: Any) -> list[str]:
-    """The default of lambdafs_eks_endpoint_cidrs. It is all addresses only if the operators have named none."""
+def endpoint_ranges(operator_cidrs: Any, setting: Any = "auto") -> Any:
+    """The ranges of lambdafs_eks_endpoint_cidrs. `auto` is all addresses only if the operators name none."""
+    if as_list(setting) != ["auto"]:
+        return as_list(setting)
     cidrs = as_list(operator_cidrs)
     if not cidrs:
         return ["0.0.0.0/0"]

@@ -16,17 +16,13 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import combinations
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._ndb_limits import MAX_DATA_NODES, REPLICAS
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import duration_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules import (
-    GROUPS,
-    MAX_NODES,
-    eks_problems,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import is_refused
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.user_subnet_rules import subnet_id_problems
+from ..common.ndb_limits import MAX_DATA_NODES, REPLICAS
+from ..common.tiers import FIXED, SCALED
+from .duration import duration_problems
+from .eks_rules import GROUPS, MAX_NODES, eks_problems
+from .endpoint_ranges import endpoint_ranges, is_refused
+from .text import UNLIKE_TEXT
+from .user_subnet_rules import subnet_id_problems
 
 Settings = Mapping[str, Any]
 Rule = Callable[[Settings], list[str]]
@@ -458,7 +454,7 @@ def address_problems(settings: Settings) -> list[str]:
 def operator_cidr_problems(settings: Settings) -> list[str]:
     """The networks that may reach SSH and the Kubernetes API; the latter default to the former."""
     operator = settings.get("lambdafs_operator_cidrs") or []
-    endpoint = settings.get("lambdafs_eks_endpoint_cidrs") or []
+    endpoint = endpoint_ranges(operator, settings.get("lambdafs_eks_endpoint_cidrs") or [])
     named = {
         "lambdafs_operator_cidrs": operator,
         "lambdafs_eks_endpoint_cidrs": [cidr for cidr in endpoint if cidr not in operator],
@@ -507,7 +503,7 @@ def operator_cidr_warnings(settings: Settings) -> list[str]:
     ]
 
 
-def _aws_limit_warnings(settings: Settings) -> list[str]:
+def aws_limit_warnings(settings: Settings) -> list[str]:
     """Values above the limits that AWS had at the time of this release."""
     return [
         f"{name} is {value}, more than the {limit} {unit}: AWS will refuse it unless it has raised that limit"

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Mapping
 from difflib import get_close_matches
@@ -15,8 +14,9 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.urls import ConnectionError as UrlError
 from ansible.module_utils.urls import open_url
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _checksums
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+
+from ..common import checksums as digests
+from ..common.advice import file_advice
 
 CHECKSUMS = "SHA256SUMS"
 SYSTEMS = ("lambdafs", "hopsfs")
@@ -54,7 +54,7 @@ def is_url(source: str) -> bool:
 
 def sha256_of(path: Path) -> str:
     """The checksum of a file, as `sha256:` and its digits."""
-    return f"sha256:{_checksums.sha256_of(path)}"
+    return f"sha256:{digests.sha256_of(path)}"
 
 
 def parse_checksums(content: bytes, origin: str) -> dict[str, str]:
@@ -63,8 +63,7 @@ def parse_checksums(content: bytes, origin: str) -> dict[str, str]:
     Raises:
         BundleError: a line is no checksum, or a name has two.
     """
-    is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    text = content.decode("utf-8-sig", errors="replace")
     found: dict[str, str] = {}
     for number, line in enumerate(map(str.strip, text.splitlines()), start=1):
         if not line or line.startswith("#"):
@@ -72,7 +71,7 @@ def parse_checksums(content: bytes, origin: str) -> dict[str, str]:
         match = next(filter(None, (form.fullmatch(line) for form in _LINES)), None)
         if match is None:
             raise BundleError(
-                f"line {number} of {origin} is {line[:40]!r}, expected a SHA-256 checksum and a file name: "
+                f"line {number} of {origin} is {line[:40]!r}, expected a SHA-256 checksum and a file name, in UTF-8: "
                 f"run `sha256sum *.tar.gz *.jar > {CHECKSUMS}` in the bundle's directory"
             )
         name, checksum = re.sub(r"^\.[/\\]", "", match["name"]), f"sha256:{match['digest'].lower()}"
@@ -95,7 +94,7 @@ def read_bundle(location: str) -> dict[str, dict[str, str]]:
     Raises:
         BundleError: the checksum file cannot be read, or lists no Hadoop archive or a misnamed one.
     """
-    base = _base(location.strip())
+    base = base_location(location.strip())
     origin = f"{base}/{CHECKSUMS}"
     checksums = parse_checksums(_read(origin), origin)
     absent = {name.lower(): name for name in NAMES if name not in checksums}
@@ -117,7 +116,8 @@ def download_problem(url: str) -> str | None:
     return None
 
 
-def _base(location: str) -> str:
+def base_location(location: str) -> str:
+    """The bundle's directory or URL, to which file names are appended."""
     base = re.sub(rf"(/{CHECKSUMS}|/+)$", "", location)
     if "://" not in base:
         return str(Path(base).expanduser().absolute())

@@ -12,15 +12,10 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._architecture import architecture_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
-    download_problem,
-    file_names,
-    is_url,
-    sha256_of,
-)
+from ..common.tiers import ALL
+from .architecture import architecture_problems
+from .bundle import download_problem, file_names, is_url, sha256_of
+from .remedies import remedies
 
 _COMPONENTS = {tier.group: tier.component for tier in ALL if tier.group.endswith(("_lambdafs", "_hopsfs"))}
 _TITLES = {"lambdafs": "λFS", "hopsfs": "HopsFS"}
@@ -78,7 +73,7 @@ def problems(wanted: Wanted, images: Mapping[str, str]) -> list[str]:
     return list(dict.fromkeys(found))
 
 
-def _processor_problems(wanted: Wanted, images: Mapping[str, Mapping[str, Any]]) -> list[str]:
+def processor_problems(wanted: Wanted, images: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """Why the archives cannot run on new instances, given the AMI of each tier. A custom AMI may need no archive."""
     users: dict[tuple[str, str], list[str]] = {}
     for tier, image in images.items():
@@ -126,18 +121,18 @@ def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bo
     stock = [tier for tier, image in images.items() if _is_stock(image)]
     if wanted.install_method == "preinstalled":
         return
-    bare = list(images) if wanted.install_method == "archive" else stock
+    without_hadoop = list(images) if wanted.install_method == "archive" else stock
     tests = "driver_lambdafs" in stock and wanted.runs_basic_test
-    needs_jar = "driver_lambdafs" in bare and wanted.finds_namenode_jar
+    needs_jar = "driver_lambdafs" in without_hadoop and wanted.finds_namenode_jar
 
     def missing(part: str, what: str, tiers: Sequence[str]) -> str:
         return f"{file_names(part, system)[0]} (or {parts[part]['setting']}): {what}, for {', '.join(tiers)}"
 
-    if bare and not parts["hadoop"]["source"]:
+    if without_hadoop and not parts["hadoop"]["source"]:
         with_jar = " with the NameNode jar" if needs_jar else ""
-        yield missing("hadoop", f"the Hadoop distribution of {title}{with_jar}", bare)
+        yield missing("hadoop", f"the Hadoop distribution of {title}{with_jar}", without_hadoop)
     try:
-        members = _members(parts["hadoop"]["source"]) if bare and inspect else None
+        members = _members(parts["hadoop"]["source"]) if without_hadoop and inspect else None
     except (tarfile.TarError, EOFError, OSError) as error:
         members = None
         yield f"{parts['hadoop']['source']} cannot be unpacked ({' '.join(str(error).split())}), expected a tar archive"
@@ -151,8 +146,8 @@ def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bo
         yield missing("ndb_client", f"NDB's client library, unless the Hadoop archive has {_NDB_CLIENT}", stock)
     debian = [tier for tier in stock if _DEBIAN.match(images[tier])]
     no_package = debian if wanted.jdk_package.startswith("openjdk-8-") else []
-    if (without := list(images) if wanted.jdk == "archive" else no_package) and not parts["jdk"]["source"]:
-        yield missing("jdk", "Java 8", without)
+    if (without_java := list(images) if wanted.jdk == "archive" else no_package) and not parts["jdk"]["source"]:
+        yield missing("jdk", "Java 8", without_java)
     if tests and not parts["basic_test"]["source"]:
         yield missing("basic_test", "the basic test, unless file_system_basic_test is never", ["driver_lambdafs"])
 

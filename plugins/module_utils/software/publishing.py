@@ -8,12 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
-    CHECKSUMS,
-    BundleError,
-    parse_checksums,
-    sha256_of,
-)
+from .bundle import CHECKSUMS, BundleError, parse_checksums, sha256_of
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import PARTS, file_names
+from .bundle import PARTS, file_names
 
 
 def sources(

@@ -6,12 +6,11 @@
 from __future__ import annotations
 
 import json
-import os
-import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import SYNCED, is_shared
+from ..common.replacement import replace_file
+from .sync import SYNCED, is_shared
 
 
 def read(directory: Path) -> dict[str, bytes]:
@@ -26,10 +25,7 @@ def write(directory: Path, name: str, content: bytes) -> None:
     if (directory != target.parent and directory not in target.parent.parents) or ".." in Path(name).parts:
         raise ValueError(f"{name} is not below {directory}")
     target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    descriptor, partial = tempfile.mkstemp(prefix=f".{target.name}.", dir=target.parent)
-    with os.fdopen(descriptor, "wb") as stream:
-        stream.write(content)
-    Path(partial).replace(target)
+    replace_file(target, content)
 
 
 def agreed(directory: Path) -> dict[str, str]:

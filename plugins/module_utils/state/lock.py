@@ -40,7 +40,7 @@ HELD = "held"
 """What the program prints if its run holds the lock. Otherwise, it prints the holder."""
 LEASE = 30
 RENEWAL = 5
-_AGAIN = 0.5
+_RETRY_INTERVAL = 0.5
 _LONGEST_WAIT = 3 * LEASE
 _MOST_CLAIMS = 10
 _UNKNOWN = {"id": "", "user": "somebody", "host": "another machine", "pid": 0, "since": "now", "renewed": 0}
@@ -54,7 +54,7 @@ def describe(holder: dict[str, Any]) -> str:
     return f"{holder['user']}@{holder['host']} (process {holder['pid']}, since {holder['since']})"
 
 
-def started(pid: int) -> str:
+def start_time(pid: int) -> str:
     """The start time of a process in clock ticks, if the system provides it."""
     try:
         return Path(f"/proc/{pid}/stat").read_text(encoding="utf-8").rpartition(")")[2].split()[19]
@@ -62,14 +62,14 @@ def started(pid: int) -> str:
         return ""
 
 
-def me(pid: int) -> dict[str, Any]:
+def identity_of(pid: int) -> dict[str, Any]:
     """The identity of the run that requests the lock."""
     return {
         "id": uuid.uuid4().hex,
         "user": getpass.getuser(),
         "host": socket.gethostname(),
         "pid": pid,
-        "started": started(pid),
+        "started": start_time(pid),
         "since": time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime()),
     }
 
@@ -87,7 +87,7 @@ class FileLock:
         self._stream = path.open("a+", encoding="utf-8")
         self._holder = holder
 
-    def take(self) -> dict[str, Any] | None:
+    def acquire(self) -> dict[str, Any] | None:
         """Acquire the lock. Return its holder if another run has it."""
         try:
             fcntl.flock(self._stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -151,7 +151,7 @@ class ParameterLock:
     def _is_own(self, holder: dict[str, Any] | None) -> bool:
         return holder is not None and holder["id"] == self._holder["id"] and not holder.get("released")
 
-    def take(self) -> dict[str, Any] | None:
+    def acquire(self) -> dict[str, Any] | None:
         """Acquire the lock. Return its holder if another run has it."""
         holder = self._read(self._name)
         if holder is None:
@@ -159,9 +159,9 @@ class ParameterLock:
         if not holder["free"]:
             # A write whose response was lost may have acquired it already
             return None if self._is_own(holder) else holder
-        return self._succeed(holder)
+        return self._take_over(holder)
 
-    def _succeed(self, holder: dict[str, Any]) -> dict[str, Any] | None:
+    def _take_over(self, holder: dict[str, Any]) -> dict[str, Any] | None:
         """Take over a free lock. A claim whose run was killed expires too, and is claimed in the same way."""
         claims = [f"{self._name}-after-{holder['id']}"]
         while not self._create(claims[-1]):
@@ -197,8 +197,8 @@ class ParameterLock:
             self._overwrite(self._holder | {"released": True})
 
 
-def take(
-    lock: Any, own: dict[str, Any], patience: float, again: float = _AGAIN, limit: float = _LONGEST_WAIT
+def acquire(
+    lock: Any, own: dict[str, Any], patience: float, interval: float = _RETRY_INTERVAL, limit: float = _LONGEST_WAIT
 ) -> dict[str, Any] | None:
     """Acquire the lock, waiting briefly for one that is about to be released. Return the holder that kept it.
 
@@ -211,7 +211,7 @@ def take(
     start = time.monotonic()
     seen: dict[str, Any] = {}
     while True:
-        holder: dict[str, Any] | None = lock.take()
+        holder: dict[str, Any] | None = lock.acquire()
         if holder is None or is_same_run(holder, own):
             return holder
         waited = time.monotonic() - start
@@ -220,10 +220,10 @@ def take(
             return holder
         if waited >= limit:
             raise TimeoutError(f"after {limit:g} s the lock of {describe(holder)} was neither renewed nor released")
-        threading.Event().wait(again)
+        threading.Event().wait(interval)
 
 
-def ended(pid: int) -> Callable[[float | None], bool]:
+def exit_waiter(pid: int) -> Callable[[float | None], bool]:
     """Return a function that waits for a process to exit, with an optional timeout, and returns whether it has."""
     if hasattr(os, "pidfd_open"):
         try:
@@ -245,7 +245,7 @@ def ended(pid: int) -> Callable[[float | None], bool]:
     return wait
 
 
-def keep(lock: Any, has_ended: Callable[[float | None], bool], lease: float = LEASE, renewal: float = RENEWAL) -> str:
+def hold(lock: Any, has_ended: Callable[[float | None], bool], lease: float = LEASE, renewal: float = RENEWAL) -> str:
     """Renew the lock until the run ends; returns why it was lost before that, or nothing.
 
     Errors are tolerated until the lease is about to expire, since another run may take the lock from then on.
@@ -278,7 +278,7 @@ def keep(lock: Any, has_ended: Callable[[float | None], bool], lease: float = LE
     return ""
 
 
-def _print_in_run(pid: int, message: str) -> None:
+def print_in_run(pid: int, message: str) -> None:
     """Print a message on the run's stderr, if the system allows it."""
     with suppress(OSError):
         stderr = os.open(f"/proc/{pid}/fd/2", os.O_WRONLY | os.O_APPEND | os.O_NONBLOCK | os.O_NOCTTY)
@@ -292,7 +292,7 @@ def _end_run(pid: int, has_ended: Callable[[float | None], bool], reason: str) -
         f"\n[ERROR]: This run lost the deployment's lock and is terminated: {reason}; expected to hold it until the "
         "end. Check the connection to AWS and that no other run is active, then run the playbook again.\n"
     )
-    _print_in_run(pid, message)
+    print_in_run(pid, message)
     with suppress(ProcessLookupError):
         os.kill(pid, signal.SIGTERM)
         if not has_ended(RENEWAL):
@@ -319,7 +319,7 @@ def main() -> None:
     parser.add_argument("--region", default="")
     parser.add_argument("--patience", type=float, default=5)
     given = parser.parse_args()
-    holder = me(given.pid)
+    holder = identity_of(given.pid)
     locks: list[Any] = [FileLock(given.file, holder)]
     if given.path:
         # Retry a lost response before the lease expires
@@ -328,7 +328,7 @@ def main() -> None:
         locks.append(ParameterLock(client, given.path, holder))
     for lock in locks:
         try:
-            other = take(lock, holder, given.patience)
+            other = acquire(lock, holder, given.patience)
         except TimeoutError as error:
             sys.stderr.write(f"{error}; if no other run is active, delete the parameters {given.path}/lock*\n")
             return
@@ -341,19 +341,16 @@ def main() -> None:
     with Path(os.devnull).open("w", encoding="ascii") as nowhere:
         for stream in (sys.stdout, sys.stderr):
             os.dup2(nowhere.fileno(), stream.fileno())
-    has_ended = ended(given.pid)
+    has_ended = exit_waiter(given.pid)
     if len(locks) == 1:
         has_ended(None)
-    elif reason := keep(locks[1], has_ended):
+    elif reason := hold(locks[1], has_ended):
         _end_run(given.pid, has_ended, reason)
     else:
         locks[1].release(remove=removal.exists())
     removal.unlink(missing_ok=True)
     locks[0].release()
 
-
-# Released names
-say = print_line
 
 if __name__ == "__main__":
     main()

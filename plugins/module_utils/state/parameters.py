@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import decode, encode, is_shared
+from .sync import decode, encode, is_shared
 
 _AT_ONCE = 10
 OUTLIVES_TEARDOWN = "backup_passphrase"

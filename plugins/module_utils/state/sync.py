@@ -8,7 +8,7 @@ from __future__ import annotations
 import base64
 import hashlib
 import zlib
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 IDENTITY_FILE = "deployment.json"
@@ -112,3 +112,8 @@ def decode(value: str) -> bytes:
     if value.startswith(_PACKED):
         return zlib.decompress(base64.b64decode(value.removeprefix(_PACKED)))
     return value.encode("utf-8")
+
+
+def shared_state(paths: Iterable[str]) -> list[str]:
+    """Those of the paths that control nodes share."""
+    return [path for path in paths if is_shared(path)]

@@ -11,8 +11,8 @@ from itertools import compress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import PARTS, Part, state_cell
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict import verdict
+from .page import PARTS, Part, state_cell
+from .verdict import verdict
 
 Report = Mapping[str, Any]
 # Parts that need action come first, and reference information last

@@ -11,8 +11,9 @@ from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import build_lines
+from ..common.advice import abridged
+from ..common.table import aligned
+from ..software.builds import build_lines
 
 Report = Mapping[str, Any]
 INDENT = "  "
@@ -444,10 +445,7 @@ def section_of(parts: Callable[[Report], list[Part]]) -> Callable[[Report], list
 
 def table(rows: Sequence[Sequence[str]]) -> list[str]:
     """Return rows as lines with aligned columns, indented; an empty cell shows as a dash."""
-    shown = [[cell or "-" for cell in row] for row in rows]
-    widths = [max(len(cell) for cell in column) for column in zip(*shown, strict=True)]
-    padded = [[cell.ljust(width) for cell, width in zip(row, widths, strict=True)] for row in shown]
-    return [(INDENT + "  ".join(row)).rstrip() for row in padded]
+    return aligned([[cell or "-" for cell in row] for row in rows], INDENT)
 
 
 PARTS: tuple[Callable[[Report], list[Part]], ...] = (
@@ -483,9 +481,3 @@ SECTIONS = tuple(section_of(part) for part in PARTS)
     _deadline_section,
     cost_section,
 ) = SECTIONS
-
-
-# Released, and kept for code outside the collection
-def eks_lines(cluster: Report) -> list[str]:
-    """Return the lines of one EKS cluster: its node groups, then its add-ons."""
-    return text_of(eks_cluster_part(cluster))

@@ -10,16 +10,11 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import (
-    COMPONENTS,
-    OTHER_TITLE,
-    TITLES,
-    title_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.capacity import memory_shortages, slot_shortages
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
-from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import is_leaving, launched_by
+from ..common.tiers import COMPONENTS, OTHER_TITLE, TITLES, title_of
+from ..eks.warnings import endpoint_warning, support_warning
+from ..ndb.capacity import memory_shortages, slot_shortages
+from ..ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
+from ..scaling.plan import is_leaving, launched_by
 
 Report = dict[str, Any]
 Resource = Mapping[str, Any]
@@ -400,7 +395,3 @@ def issues_of(item: Resource) -> str:
 def one_line(text: str) -> str:
     """Collapse line breaks and repeated spaces into single spaces."""
     return " ".join(text.split())
-
-
-# Released names
-unasked_vms = unqueried_vms

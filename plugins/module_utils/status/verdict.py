@@ -8,17 +8,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import (
-    EKS_GOOD,
-    NDB_GOOD,
-    ZOOKEEPER_GOOD,
-    first_of,
-    namespace_line,
-    plural,
-    registered_text,
-    znode_line,
-)
+from ..ndb.nodes import DATANODE
+from .page import EKS_GOOD, NDB_GOOD, ZOOKEEPER_GOOD, first_of, namespace_line, plural, registered_text, znode_line
 
 Report = Mapping[str, Any]
 # The state of a server whose VM is not running. The VM is reported instead

@@ -9,17 +9,11 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    PYMYSQL_ERROR,
-    Login,
-    SqlError,
-    SqlServer,
-    text,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._names import SQL_TABLES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import find_servers
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import read_installed
+from ..ndb.sql_connection import PYMYSQL_ERROR, Login, SqlError, SqlServer, text
+from ..own_teardown.host import Host, entries
+from ..own_teardown.names import SQL_TABLES
+from ..own_teardown.servers import find_servers
+from ..vms.installed import read_installed
 
 KEPT_RESULTS = "lambdafs-results"
 """The directory in a driver's home to which the role benchmark copies the results of a job of AWX."""

@@ -16,12 +16,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import as_list
-from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.host import KEPT_RESULTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.tables import NDB_TABLE
+from ..common.advice import abridged
+from ..common.tiers import COMPONENTS
+from ..own_hosts.record import read_record
+from ..settings.text import as_list
+from .host import KEPT_RESULTS
+from .tables import NDB_TABLE
 
 Found = Mapping[str, Any]
 """The result of _teardown_losses_info on a host."""

@@ -7,10 +7,10 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE, OWN_TABLES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import MARK
+from ..ndb.drill_marks import mark_of
+from ..ndb.own_tables import LOCK_TABLE, OWN_TABLES
+from ..ndb.schema.scripts import Scripts
+from ..ndb.tables import MARK
 
 NDB_TABLE = "ndbcluster table"
 _OF_THE_SERVER = frozenset({"information_schema", "mysql", "ndbinfo", "performance_schema", "sys"})

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
+from ..common.replacement import replace_file
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -20,8 +20,8 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
 
     Args:
         module: for check mode and its temporary directory.
-        wanted: path, state (file or directory), content, secret, force, owner, group and mode, as the module `vm_files`
-            takes them.
+        wanted: path, state (file or directory), content, secret, force, owner, group and mode, as the module
+            `_vm_files` takes them.
 
     Returns:
         The diffs; empty if nothing changed.
@@ -73,11 +73,6 @@ def _text_of(path: Path) -> str | None:
     return path.read_bytes().decode("utf-8", "replace")
 
 
-def put(module: AnsibleModule, path: Path, content: bytes) -> None:  # a released signature
-    """Write a file atomically; a new file is accessible only to its owner until its mode is set."""
-    replace_file(path, content)
-
-
 def create_directory(module: AnsibleModule, path: Path, owner: str, group: str, mode: str) -> bool:
     """Create or update a directory unless in check mode; returns whether anything changed."""
     wanted = {"path": path, "state": "directory", "content": "", "owner": owner, "group": group, "mode": mode}
@@ -114,8 +109,3 @@ def set_attributes(
     }
     arguments = module.load_file_common_arguments(wanted)
     return bool(module.set_fs_attributes_if_different(arguments, changed, difference))
-
-
-# Released names
-bring = ensure
-make_directory = create_directory

@@ -29,7 +29,7 @@ def fingerprints(paths: Iterable[str]) -> dict[str, dict[str, str]]:
 
 
 def differing_files(files: Iterable[Mapping[str, Any]], seen: Mapping[str, dict[str, str]]) -> list[str]:
-    """Paths of the files, in the format of `vm_files` run as root, that do not match their fingerprints."""
+    """Paths of the files, in the format of `_vm_files` run as root, that do not match their fingerprints."""
     return [file["path"] for file in files if seen.get(file["path"]) != _wanted(file)]
 
 

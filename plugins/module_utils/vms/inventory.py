@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED
+from ..common.tiers import FIXED
 
 Instance = Mapping[str, Any]
 Host = Mapping[str, Any]
@@ -162,5 +162,17 @@ def _verb(items: Sequence[object], one: str, several: str) -> str:
     return one if len(items) == 1 else several
 
 
-# Released names
-ASLEEP = STOPPED
+def vm_problems(
+    instances: Sequence[Mapping[str, Any]],
+    hosts: Iterable[str],
+    hostvars: Mapping[str, Mapping[str, Any]],
+    deployment: Mapping[str, str],
+    sources: Iterable[str] = (),
+    tiers: Iterable[Mapping[str, Any]] = (),
+    tags: Iterable[str] = (),
+) -> list[str]:
+    """Why the inventory does not match the instances."""
+    return [
+        *inventory_problems(hosts_of(hosts, hostvars), instances, deployment, sources),
+        *absence_problems(tiers, instances, tags),
+    ]

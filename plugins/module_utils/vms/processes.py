@@ -10,20 +10,21 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from .state import read_text
 
 _LISTEN = "0A"
 _UNIT = re.compile(r"^\d+:(?:name=systemd)?:.*/([^/\n]+\.(?:service|scope))(?:/[^/\n]*)?$", re.MULTILINE)
 
 
-def _listening_ports(proc: Path) -> dict[str, int]:
+def listening_ports(proc: Path) -> dict[str, int]:
     """The port of each listening TCP socket, by the target of a file descriptor's link."""
     tables = (read_text(proc / "net" / name) or "" for name in ("tcp", "tcp6"))
     rows = [line.split() for table in tables for line in table.splitlines()[1:]]
     return {f"socket:[{row[9]}]": int(row[1].rpartition(":")[2], 16) for row in rows if row[3] == _LISTEN}
 
 
-def _open_files(process: Path) -> Iterator[str]:
+def open_files(process: Path) -> Iterator[str]:
+    """The targets of a process's file descriptors, given its directory in /proc."""
     with suppress(PermissionError):
         for descriptor in (process / "fd").iterdir():
             with suppress(FileNotFoundError):  # closed meanwhile
@@ -41,7 +42,7 @@ def _describe(process: Path, ports: Mapping[str, int]) -> dict[str, Any]:
         "pid": int(process.name),
         "name": (process / "comm").read_text(encoding="utf-8", errors="replace").strip(),
         "unit": unit_of(process),
-        "ports": sorted({ports[target] for target in _open_files(process) if target in ports}),
+        "ports": sorted({ports[target] for target in open_files(process) if target in ports}),
     }
 
 
@@ -53,7 +54,7 @@ def _serves(process: Path) -> bool:
 
 def server_processes(proc: Path, names: Collection[str]) -> list[dict[str, Any]]:
     """The processes that listen on a TCP port or have one of the names. Arguments may be secret and are omitted."""
-    ports = _listening_ports(proc)
+    ports = listening_ports(proc)
     found = []
     for process in proc.glob("[0-9]*"):
         with suppress(FileNotFoundError, ProcessLookupError):  # ended meanwhile

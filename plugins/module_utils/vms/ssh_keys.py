@@ -7,29 +7,25 @@ from __future__ import annotations
 
 import base64
 import binascii
-import codecs
 import re
 import shlex
 import stat
 import struct
 import subprocess
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ..common.advice import file_advice
 
-try:
+with suppress(ImportError):  # ansible-core requires it, but its sanity test imports this file without it
     from cryptography.exceptions import UnsupportedAlgorithm
     from cryptography.hazmat.primitives import serialization
-except ImportError:
-    HAS_CRYPTOGRAPHY = False
-else:
-    HAS_CRYPTOGRAPHY = True
 
 PRIVATE_KEY = re.compile(
     r"-----BEGIN ([A-Z]+ )?PRIVATE KEY-----(?P<body>.*?)-----END ([A-Z]+ )?PRIVATE KEY-----", re.DOTALL
 )
-BYTE_ORDER_MARK = "\ufeff"
+_BYTE_ORDER_MARKS = ("\ufeff", "\ufffd\ufffd")  # those of UTF-8 and UTF-16, decoded as UTF-8
 OPENSSH_HEADER = "-----BEGIN OPENSSH PRIVATE KEY-----"
 OPENSSH_MAGIC = b"openssh-key-v1\0"
 EC2_KEY_TYPES = ("ssh-ed25519", "ssh-rsa")
@@ -66,8 +62,7 @@ def read_key_file(path: str) -> KeyFile:
     except OSError as error:
         return KeyFile(str(file), error=error.strerror or str(error), advice=file_advice(error, ""))
     # Keep line endings and any byte-order mark, because ssh rejects Windows line endings and all such marks
-    encodings = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
-    return KeyFile(str(file), content.decode(encodings.get(content[:2], "utf-8"), errors="replace"), mode)
+    return KeyFile(str(file), content.decode("utf-8", errors="replace"), mode)
 
 
 def read_private_key(path: str) -> KeyFile:
@@ -128,13 +123,11 @@ def parse_public_key(text: str) -> PublicKey | None:
 def public_key_of(private_text: str) -> PublicKey | None:
     """Derive the public key from a private key.
 
-    The OpenSSH format contains it unencrypted. Other formats need the cryptography library and a key without a
-    passphrase; otherwise the result is None.
+    The OpenSSH format contains it unencrypted. Other formats need a key without a passphrase;
+    otherwise the result is None.
     """
     if OPENSSH_HEADER in private_text:
         return _openssh_public_key(private_text)
-    if not HAS_CRYPTOGRAPHY:
-        return None
     try:
         key = serialization.load_pem_private_key(private_text.encode(), password=None).public_key()
         line = key.public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
@@ -154,7 +147,9 @@ def _private_problems(private: KeyFile) -> list[str]:
             f"{name} has mode {private.mode:04o}, so other users can access it and ssh rejects it; expected 0600; run "
             f"chmod 600 {shlex.quote(private.path)}"
         )
-    if not PRIVATE_KEY.search(private.text):
+    if private.text.startswith(_BYTE_ORDER_MARKS):
+        problems.append(f"{name} begins with a byte-order mark; expected plain text; save it without one")
+    elif not PRIVATE_KEY.search(private.text):
         problems.append(
             f"{name} contains no private key in OpenSSH or PEM format; expected one; {_key_advice(private)}"
         )
@@ -173,8 +168,6 @@ def _key_advice(private: KeyFile) -> str:
 def _repair(private: KeyFile) -> str:
     """Advice for a key file that ssh cannot load, usually because of how it was saved or copied."""
     path = shlex.quote(private.path)
-    if private.text.startswith(BYTE_ORDER_MARK):
-        return "it begins with a byte-order mark; expected plain text; save it without one, with Unix line endings"
     if "\r" in private.text:
         return f"it has Windows line endings; expected Unix line endings; run sed -i 's/\\r$//' {path}"
     if not private.text.endswith("\n"):
@@ -203,7 +196,7 @@ def _public_problems(public: KeyFile, private: KeyFile) -> list[str]:
         ]
     if public.error:
         return [f"{name} cannot be read ({public.error}); expected the public key of the key pair; {advice}"]
-    if public.text.startswith(BYTE_ORDER_MARK):
+    if public.text.startswith(_BYTE_ORDER_MARKS):
         return [f"{name} begins with a byte-order mark; expected plain text; save it without one, or {advice}"]
     key = parse_public_key(public.text)
     if key is None:

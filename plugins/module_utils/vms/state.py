@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._unit_drift import process_age, unit_drift
+from .unit_drift import process_age, unit_drift
 
 RUN_DIR = Path("/run")
 _MEMORY_LIMITS = ("/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Applies the options of the module `zookeeper_config` to a server's files and directories."""
+"""Applies the options of the module `_zookeeper_config` to a server's files and directories."""
 
 from __future__ import annotations
 
@@ -11,20 +11,11 @@ from copy import copy
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import (
-    IdentityChanged,
-    WantedFile,
-    check_identity,
-    wanted_directories,
-    wanted_files,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import read_data
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.write import (
-    make_directory,
-    take_over,
-    write_file,
-)
+from ..vms.files import create_directory
+from ..vms.installed import remember
+from .files import IdentityChanged, WantedFile, check_identity, wanted_directories, wanted_files
+from .server import read_data
+from .write import take_over, write_file
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -56,10 +47,10 @@ def apply(module: AnsibleModule, values: Mapping[str, Any], files: list[WantedFi
     password_dir = Path(values["super_password_file"]).parent
     if not module.check_mode:
         remember([log_dir, *(file.path for file in files)])
-    is_created = not password_dir.is_dir() and make_directory(module, password_dir, "root", "root", "0755")
+    is_created = not password_dir.is_dir() and create_directory(module, password_dir, "root", "root", "0755")
     created = [password_dir] if is_created else []
     created += [
-        path for path in wanted_directories(files, log_dir) if make_directory(module, path, owner, group, "0750")
+        path for path in wanted_directories(files, log_dir) if create_directory(module, path, owner, group, "0750")
     ]
     data = sorted({Path(str(values["settings"]["dataDir"])) / "version-2", log_dir / "version-2"})
     created += [path for path in data if take_over(module, path, owner, group)]

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ..common.advice import file_advice
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient

@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Data
+from ..vms.state import read_text
+from . import settings
+from .server import Data
 
 _PASSWORD_BYTES = 32
 

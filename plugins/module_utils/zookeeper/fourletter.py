@@ -6,11 +6,7 @@ from __future__ import annotations
 
 import socket
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import (
-    Member,
-    parse_members,
-    parse_version,
-)
+from .members import Member, parse_members, parse_version
 
 NOT_SERVING = "This ZooKeeper instance is not currently serving requests"
 _CHUNK = 65536
@@ -82,7 +78,3 @@ def parse_conf(answer: str) -> tuple[dict[str, str], tuple[Member, ...], int]:
         if not name.startswith("server.") and name != "version"
     }
     return settings, parse_members(answer), parse_version(answer)
-
-
-# Released names
-ask = send_command

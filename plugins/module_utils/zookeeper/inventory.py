@@ -9,12 +9,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import own_host, tier_index
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import (
-    ENSEMBLE_SIZES,
-    Member,
-    sizes,
-)
+from ..common.tier_index import own_host, tier_index
+from .members import ENSEMBLE_SIZES, Member, sizes
 
 
 @dataclass(frozen=True)
@@ -55,7 +51,7 @@ def repeated(values: Iterable[Any]) -> list[str]:
     return [str(value) for value, times in Counter(values).items() if times > 1]
 
 
-def problems(servers: Sequence[Mapping[str, Any]]) -> list[str]:
+def server_problems(servers: Sequence[Mapping[str, Any]]) -> list[str]:
     """One message for each reason why the servers cannot form an ensemble."""
     found: list[str] = []
     if len(servers) not in ENSEMBLE_SIZES:

@@ -10,7 +10,8 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from ansible.module_utils.basic import missing_required_lib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import SUPER_USER
+
+from .settings import SUPER_USER
 
 try:
     from kazoo.client import KazooClient

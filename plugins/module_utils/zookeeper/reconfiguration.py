@@ -6,13 +6,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import (
-    Member,
-    MembershipChange,
-    parse_members,
-    parse_version,
-)
+from ..common.polling import poll
+from .members import Member, MembershipChange, parse_members, parse_version
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -13,9 +13,8 @@ from pathlib import Path
 from shutil import which
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._unit_drift import unit_drift
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import unit_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
+from ..vms.processes import unit_of
+from ..vms.state import (
     changed_files,
     is_running,
     is_settled,
@@ -26,8 +25,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import 
     started_command,
     user_exists,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import parse_members
+from ..vms.unit_drift import unit_drift
+from . import settings
+from .members import parse_members
 
 PACKAGE_JARS = ("/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-simple.jar")
 # The admin server needs this jar, which is not on the package's class path
@@ -268,9 +268,3 @@ def describe_server(
         "user_exists": user_exists(layout.user),
         "apt": apt,
     }
-
-
-# Released, and kept for code outside the collection
-def describe(layout: Layout, show_unit: Callable[[str], str]) -> dict[str, Any]:
-    """`describe_server` using only `systemctl show`, and therefore without APT's candidate version."""
-    return describe_server(layout, lambda command: show_unit(command[-1]) if command[0] == "systemctl" else "")

@@ -13,8 +13,8 @@ import hashlib
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import is_distinctive
-from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
+from ..common.java_value import as_text
+from ..common.redaction import is_distinctive
 
 DYNAMIC_FILE_KEY = "dynamicConfigFile"
 SUPER_DIGEST_KEY = "DigestAuthenticationProvider.superDigest"

@@ -9,9 +9,9 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import fourletter
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import Member, voters
+from ..common.polling import poll_problems
+from . import fourletter
+from .members import Member, voters
 
 SERVING = ("leader", "follower", "observer", "standalone")
 CONDITIONS = ("quorum", "serving", "synced")
@@ -207,10 +207,3 @@ def as_summary(servers: Sequence[Server]) -> dict[str, Any]:
         "member_ids": [member.id for member in members],
         "restart_order": restart_order(servers),
     }
-
-
-# Released names
-ask_ensemble = query_ensemble
-ask_server = query_server
-ask_servers = query_servers
-complaints = unmet_conditions

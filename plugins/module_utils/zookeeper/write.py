@@ -7,17 +7,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import (
-    make_directory,
-    put,
-    set_attributes,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import WantedFile
+from ..common.replacement import replace_file
+from ..vms.files import set_attributes
+from .files import WantedFile
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
-
-__all__ = ["make_directory", "set_attributes", "take_over", "write_file"]
 
 
 def write_file(module: AnsibleModule, file: WantedFile, owner: str, group: str) -> bool:
@@ -26,7 +21,7 @@ def write_file(module: AnsibleModule, file: WantedFile, owner: str, group: str) 
     A secret file belongs to root, whatever owner and group are given.
     """
     if file.changed and not module.check_mode:
-        put(module, file.path, file.after.encode())
+        replace_file(file.path, file.after.encode())
     if file.secret:
         return set_attributes(module, file.path, "root", "root", "0600", file.changed)
     return set_attributes(module, file.path, owner, group, "0640", file.changed)

@@ -19,7 +19,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, NoReturn
 
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import is_tested_core
+from .scope import is_tested_core
 
 _Pipe = tuple[int, int]
 

@@ -9,17 +9,14 @@ from contextlib import ExitStack
 from importlib import import_module
 
 from ansible import release
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._patch import Patch, Unavailable
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import (
-    TESTED,
-    is_own_file,
-    is_tested_core,
-)
+
+from .patch import Patch, Unavailable
+from .scope import TESTED, is_own_file, is_tested_core
 
 __all__ = ["Accelerator", "Unavailable"]
 
 # Imported by name, after the version check: they import private parts of ansible-core
-_PATCHES = ("_templates", "_variables", "_local_modules", "_packing", "_preloading")
+_PATCHES = ("templates", "variables", "local_modules", "packing", "preloading")
 
 
 class Accelerator:

@@ -12,7 +12,7 @@
       when: not ansible_check_mode
 
     - name: Grow the file systems
-      lambdafs.cluster.ebs_file_systems:
+      lambdafs.cluster._ebs_file_systems:
         volumes: "{{ hostvars['localhost']._aws_compute_changes.growing[inventory_hostname] }}"
         timeout: "{{ lambdafs_instance_timeout }}"
 

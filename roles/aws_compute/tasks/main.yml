@@ -13,7 +13,7 @@
 
 # Otherwise an Auto Scaling group could take the address of a missing VM
 - name: Reserve the fixed private IP addresses
-  lambdafs.cluster.ec2_address_reservations:
+  lambdafs.cluster._ec2_address_reservations:
     region: "{{ lambdafs_region }}"
     addresses: "{{ _aws_compute_plan.reserve }}"
     tags: "{{ __lambdafs_tags }}"

@@ -15,7 +15,7 @@ __aws_compute_has_network: >-
 __aws_compute_listed: "{{ __aws_compute_drift.instances | default(__lambdafs_listed.instances) }}"
 _aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
-     | lambdafs.cluster.instance_plan(__aws_compute_listed, __aws_compute_subnets,
+     | lambdafs.cluster._instance_plan(__aws_compute_listed, __aws_compute_subnets,
                                       confirm_shrink | default('') == lambdafs_cluster_name) }}
 __aws_compute_repairs: "{{ __aws_compute_drift.repairs | default([]) }}"
 __aws_compute_resized: "{{ _aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
@@ -31,7 +31,7 @@ __aws_compute_deferred: "{{ __aws_compute_modified.deferred | default({}) }}"
 __aws_compute_unmodified: >-
   {{ __aws_compute_volume_plan.modify | selectattr('id', 'in', __aws_compute_deferred)
      if __aws_compute_modified is defined else __aws_compute_volume_plan.modify }}
-# Stopped VMs are checked by preflight.yml, running ones by playbooks/_resize.yml
+# Stopped VMs are checked by preflight.yml, running ones by playbooks/plays/resize.yml
 __aws_compute_checked: >-
   {{ __aws_compute_resized | map(attribute='id') if _aws_compute_all_checked | default(false)
      else __aws_compute_resized | map(attribute='id') | intersect(_aws_compute_plan.start) }}

@@ -17,4 +17,4 @@
         name: aws-auth
         namespace: kube-system
       data: >-
-        {{ __aws_eks_auth.resources[0].data | default({}) | lambdafs.cluster.aws_auth_data(__lambdafs_eks_admins) }}
+        {{ __aws_eks_auth.resources[0].data | default({}) | lambdafs.cluster._aws_auth_data(__lambdafs_eks_admins) }}

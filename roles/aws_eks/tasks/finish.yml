@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: connect.yml
 
 - name: Write the kubeconfig and its token helper
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: "{{ __lambdafs_kubeconfig | dirname }}"
         state: directory

@@ -16,7 +16,7 @@
   when: __aws_eks_own | length == 0
 
 - name: Read the IAM roles of the EKS cluster
-  lambdafs.cluster.iam_roles_info:
+  lambdafs.cluster._iam_roles_info:
     region: "{{ lambdafs_region }}"
     names: ["{{ __aws_eks_roles.cluster.name }}", "{{ __aws_eks_roles.node.name }}", "{{ __aws_eks_roles.driver.name }}"]
     boundary: "/{{ lambdafs_project }}/{{ __lambdafs_role_boundary }}"

@@ -147,7 +147,7 @@ __aws_eks_ready: >-
 __aws_eks_is_settled: >-
   {{ __aws_eks_ready and __aws_eks_created_groups is not changed and __aws_eks_created_addons is not changed }}
 __aws_eks_node_problems: >-
-  {{ __aws_eks_nodes.resources | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig) }}
+  {{ __aws_eks_nodes.resources | lambdafs.cluster._node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig) }}
 # The most recently read state of the node groups
 __aws_eks_nodegroups: >-
   {{ (__aws_eks_group_states | default({})).nodegroups

@@ -36,7 +36,7 @@ __aws_network_placeholder_id: unmade
 
 __aws_network_subnet_plan: >-
   {{ {'public': __lambdafs_public_subnet_cidrs, 'private': __lambdafs_private_subnet_cidrs}
-     | lambdafs.cluster.subnet_plan(__aws_network_resources.subnets, preflight_zones, lambdafs_cluster_name, __lambdafs_tags) }}
+     | lambdafs.cluster._subnet_plan(__aws_network_resources.subnets, preflight_zones, lambdafs_cluster_name, __lambdafs_tags) }}
 
 __aws_network_group_plan: >-
   {{ __aws_network_resources.security_groups | lambdafs.cluster._security_group_plan(__aws_network_wanted_group) }}

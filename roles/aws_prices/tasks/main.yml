@@ -1,6 +1,6 @@
 ---
 - name: Query the AWS Price List API
-  lambdafs.cluster.aws_prices_info:
+  lambdafs.cluster._aws_prices_info:
     region: "{{ lambdafs_region }}"
     instance_types: "{{ aws_prices_instance_types }}"
     spot_instance_types: "{{ _aws_prices_spot_types | default([]) }}"

@@ -89,7 +89,7 @@
     label: "{{ item.name }}"
 
 - name: Wait until the Auto Scaling groups reach their desired capacity
-  lambdafs.cluster.scaling_groups_wait:
+  lambdafs.cluster._scaling_groups_wait:
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"

@@ -1,6 +1,6 @@
 ---
 - name: Collect the SSH host keys of the VMs
-  lambdafs.cluster.ec2_host_keys:
+  lambdafs.cluster._ec2_host_keys:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"

@@ -1,6 +1,6 @@
 ---
 - name: List the launch templates, the Auto Scaling groups and their network
-  lambdafs.cluster.scaling_groups_info:
+  lambdafs.cluster._scaling_groups_info:
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"
@@ -13,7 +13,7 @@
   ansible.builtin.set_fact:
     _aws_scaling_plan: >-
       {{ __aws_scaling_tiers
-         | lambdafs.cluster.scaling_plan(__aws_scaling_found, __aws_scaling_network, __lambdafs_tags) }}
+         | lambdafs.cluster._scaling_plan(__aws_scaling_found, __aws_scaling_network, __lambdafs_tags) }}
 
 - name: Check the settings against the existing Auto Scaling groups
   ansible.builtin.assert:

@@ -7,7 +7,7 @@
   when: __aws_scaling_found is not defined
 
 - name: Wait for any instance refresh in progress
-  lambdafs.cluster.scaling_groups_wait:
+  lambdafs.cluster._scaling_groups_wait:
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"
@@ -37,7 +37,7 @@
   changed_when: true # the module does not report a start as a change
 
 - name: Wait for the instance refresh to finish
-  lambdafs.cluster.scaling_groups_wait:
+  lambdafs.cluster._scaling_groups_wait:
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"

@@ -9,7 +9,7 @@
 
 - name: Scale the Auto Scaling groups to zero
   vars:
-    _aws_scaling_plan: "{{ __aws_scaling_running.resources.auto_scaling_groups | lambdafs.cluster.scaling_stop }}"
+    _aws_scaling_plan: "{{ __aws_scaling_running.resources.auto_scaling_groups | lambdafs.cluster._scaling_stop }}"
   block:
     - name: Scale in the Auto Scaling groups
       ansible.builtin.import_tasks: groups.yml

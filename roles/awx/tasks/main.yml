@@ -62,7 +62,7 @@
     survey_enabled: "{{ item.ask is defined }}"
     # AWX rejects a survey without questions
     survey_spec: >-
-      {{ (item.ask | lambdafs.cluster.awx_survey(__awx_options, item.required | default([])))
+      {{ (item.ask | lambdafs.cluster._awx_survey(__awx_options, item.required | default([])))
          if item.ask is defined else omit }}
   loop: "{{ __awx_plan.templates }}"
   loop_control:
@@ -76,7 +76,7 @@
     inventory: "{{ __awx_inventory.id }}"
     ask_variables_on_launch: true
     survey_enabled: "{{ item.ask is defined }}"
-    survey_spec: "{{ (item.ask | lambdafs.cluster.awx_survey(__awx_options)) if item.ask is defined else omit }}"
+    survey_spec: "{{ (item.ask | lambdafs.cluster._awx_survey(__awx_options)) if item.ask is defined else omit }}"
     workflow_nodes:
       - identifier: first
         unified_job_template:

@@ -38,6 +38,6 @@
   when: not __backup_is_drill
 
 - name: Record that the backup can be restored
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: restore check
     state: passed

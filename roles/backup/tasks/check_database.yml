@@ -12,7 +12,7 @@
   become: true
   block:
     - name: Drop the databases of an interrupted restore drill
-      lambdafs.cluster.ndb_tables:
+      lambdafs.cluster._ndb_tables:
         state: absent
         prefix: "{{ __backup_drill_prefix }}"
         databases: "{{ _backup_source.ndb.databases }}"
@@ -21,7 +21,7 @@
       delegate_to: "{{ __backup_sql.host }}"
 
     - name: Check that the cluster can hold the backup
-      lambdafs.cluster.ndb_restore_info:
+      lambdafs.cluster._ndb_restore_info:
         connectstring: "{{ item.connectstring }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         backup: "{{ _backup_source.ndb }}"

@@ -8,7 +8,7 @@
       ansible.builtin.import_tasks: stage_znodes.yml
 
     - name: Find the znodes that would be replaced
-      lambdafs.cluster.zookeeper_copy:
+      lambdafs.cluster._zookeeper_copy:
         state: restored
         path: "{{ __backup_znodes_file }}"
         hosts: "{{ __backup_zookeeper.address }}"

@@ -13,7 +13,7 @@
     - name: Remove the staged parts
       ansible.builtin.import_tasks: unstage.yml
     - name: Drop the scratch databases of the restore drill
-      lambdafs.cluster.ndb_tables:
+      lambdafs.cluster._ndb_tables:
         state: absent
         prefix: "{{ __backup_drill_prefix }}"
         databases: "{{ _backup_source.ndb.databases }}"

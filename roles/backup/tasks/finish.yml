@@ -4,7 +4,7 @@
   when: __backup_saves_ndb
 
 - name: Check that the backup is complete, and publish it
-  lambdafs.cluster.backup_set:
+  lambdafs.cluster._backup_set:
     state: sealed
     store: "{{ __backup_own_store }}"
     new: "{{ __backup_started.new }}"

@@ -18,6 +18,6 @@
     __backup_program: "{{ _ndb_common_plan.server.paths.ndb_restore }}"
 
 - name: Record that the data node has ndb_restore
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: restore install
     state: passed

@@ -5,7 +5,7 @@
   become: true
   block:
     - name: Drop the databases and create empty tables
-      lambdafs.cluster.ndb_tables:
+      lambdafs.cluster._ndb_tables:
         state: bare
         prefix: "{{ __backup_prefix }}"
         databases: "{{ _backup_source.ndb.databases }}"
@@ -17,7 +17,7 @@
 
     # Starts all data nodes, then waits for each
     - name: Load the rows
-      lambdafs.cluster.ndb_restore_part:
+      lambdafs.cluster._ndb_restore_part:
         state: loaded
         id: "{{ _backup_source.ndb.id }}"
         data_dir: "{{ item.1.data_dir }}"
@@ -34,7 +34,7 @@
         label: "{{ item.1.host }}"
 
     - name: Add the keys and compare every table with the backup
-      lambdafs.cluster.ndb_tables:
+      lambdafs.cluster._ndb_tables:
         state: verified
         prefix: "{{ __backup_prefix }}"
         databases: "{{ _backup_source.ndb.databases }}"

@@ -33,7 +33,7 @@
       ansible.builtin.import_tasks: finish.yml
   always:
     - name: Remove temporary files, and the backup if it is incomplete
-      lambdafs.cluster.backup_set:
+      lambdafs.cluster._backup_set:
         state: cleaned
         store: "{{ __backup_own_store }}"
       when: __backup_started.new is defined
@@ -44,7 +44,7 @@
   when: not ansible_check_mode
 
 - name: Remove expired backups
-  lambdafs.cluster.backup_set:
+  lambdafs.cluster._backup_set:
     state: pruned
     store: "{{ __backup_own_store }}"
     new: "{{ __backup_started.new }}"

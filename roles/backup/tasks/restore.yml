@@ -13,7 +13,7 @@
 
     # Starts all data nodes, then waits for each
     - name: Test ndb_restore on the staged parts
-      lambdafs.cluster.ndb_restore_part:
+      lambdafs.cluster._ndb_restore_part:
         state: rehearsed
         id: "{{ _backup_source.ndb.id }}"
         data_dir: "{{ item.1.data_dir }}"

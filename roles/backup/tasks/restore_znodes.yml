@@ -9,7 +9,7 @@
       ansible.builtin.import_tasks: stage_znodes.yml
 
     - name: Create missing znodes, and replace those that differ
-      lambdafs.cluster.zookeeper_copy:
+      lambdafs.cluster._zookeeper_copy:
         state: restored
         path: "{{ __backup_znodes_file }}"
         hosts: "{{ __backup_zookeeper.address }}"

@@ -5,7 +5,7 @@
   become: true
   block:
     - name: Clear the restore-in-progress marker
-      lambdafs.cluster.ndb_tables:
+      lambdafs.cluster._ndb_tables:
         state: finished
         databases: "{{ _backup_source.ndb.databases }}"
         login_socket: "{{ backup_ndb_sql_socket }}"

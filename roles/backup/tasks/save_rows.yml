@@ -8,7 +8,7 @@
     __backup_writing_nodes: "{{ __backup_data_nodes | selectattr('id', 'in', __backup_ndb.node_ids | default([])) }}"
   block:
     - name: Prepare the data nodes for the backup
-      lambdafs.cluster.ndb_backup_part:
+      lambdafs.cluster._ndb_backup_part:
         state: reserved
         id: "{{ __backup_id }}"
         data_dir: "{{ item.data_dir }}"
@@ -35,7 +35,7 @@
       register: __backup_ndb
 
     - name: Start compressing the parts
-      lambdafs.cluster.ndb_backup_part:
+      lambdafs.cluster._ndb_backup_part:
         state: packed
         id: "{{ __backup_id }}"
         data_dir: "{{ item.data_dir }}"
@@ -46,7 +46,7 @@
       loop_control: *by_host
 
     - name: Store each data node's part
-      lambdafs.cluster.backup_transfer:
+      lambdafs.cluster._backup_transfer:
         direction: save
         store: "{{ __backup_own_store }}"
         name: "{{ __backup_started.new.name }}"
@@ -59,7 +59,7 @@
       register: __backup_stored
 
     - name: Wait for the uploads to S3
-      lambdafs.cluster.ndb_backup_part:
+      lambdafs.cluster._ndb_backup_part:
         state: uploaded
         id: "{{ __backup_id }}"
         data_dir: "{{ item.data_dir }}"
@@ -71,7 +71,7 @@
 
     # This is not in `always`: after a failure, the next backup aborts any running backup and then removes the parts
     - name: Remove the parts from the data nodes
-      lambdafs.cluster.ndb_backup_part:
+      lambdafs.cluster._ndb_backup_part:
         state: absent
         id: "{{ __backup_id }}"
         data_dir: "{{ item.data_dir }}"

@@ -1,13 +1,13 @@
 ---
 - name: Require that the backup was checked
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: restore check
     state: required
     hosts: [localhost]
     action: restore the backup
 
 - name: Require that every data node has ndb_restore
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: restore install
     state: required
     hosts: "{{ _backup_source.shares | map(attribute='host') }}"
@@ -18,7 +18,7 @@
   become: true
   block:
     - name: Check the disks and copy the parts
-      lambdafs.cluster.backup_transfer:
+      lambdafs.cluster._backup_transfer:
         direction: restore
         store: "{{ __backup_source_store }}"
         name: "{{ _backup_source.name }}"
@@ -32,7 +32,7 @@
         label: "{{ item.host }}"
 
     - name: Verify and unpack the parts
-      lambdafs.cluster.ndb_restore_part:
+      lambdafs.cluster._ndb_restore_part:
         state: staged
         id: "{{ _backup_source.ndb.id }}"
         data_dir: "{{ item.data_dir }}"

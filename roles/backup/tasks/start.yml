@@ -1,6 +1,6 @@
 ---
 - name: Start a new backup
-  lambdafs.cluster.backup_set:
+  lambdafs.cluster._backup_set:
     state: started
     store: "{{ __backup_own_store }}"
     name: "{{ __backup_new_name }}"
@@ -19,7 +19,7 @@
   ignore_unreachable: "{{ not ansible_check_mode }}"
   block:
     - name: Save the znodes
-      lambdafs.cluster.zookeeper_copy:
+      lambdafs.cluster._zookeeper_copy:
         state: saved
         path: "{{ __backup_znodes_file }}"
         hosts: "{{ __backup_zookeeper.address }}"

@@ -3,7 +3,7 @@
 - name: Free the disks of the data nodes
   block:
     - name: Remove the staged parts
-      lambdafs.cluster.ndb_restore_part:
+      lambdafs.cluster._ndb_restore_part:
         state: absent
         data_dir: "{{ item.data_dir }}"
         job: "{{ __backup_run }}-unstage"

@@ -1,6 +1,6 @@
 ---
 # Paths on the control node. Tasks read these instead of the settings
-__backup_location: "{{ backup_location | lambdafs.cluster._local_source(playbook_dir) }}"
+__backup_location: "{{ backup_location | lambdafs.cluster._local_source }}"
 
 # Backups are written under the deployment's own name; backup_cluster only selects what is read
 __backup_own_store:
@@ -58,7 +58,7 @@ __backup_setting_names: >-
 __backup_settings: "{{ dict(__backup_setting_names | zip(query('ansible.builtin.vars', *__backup_setting_names))) }}"
 __backup_state_names: >-
   {{ __backup_state_files.files | map(attribute='path') | map('relpath', __lambdafs_state_dir) | sort
-     | lambdafs.cluster.shared_state | difference([__backup_passphrase_file | basename]) }}
+     | lambdafs.cluster._shared_state | difference([__backup_passphrase_file | basename]) }}
 __backup_state_contents: >-
   {{ dict(__backup_state.results | map(attribute='item')
           | zip(__backup_state.results | map(attribute='content') | map('b64decode'))) }}

@@ -22,7 +22,7 @@
       ansible.builtin.include_tasks: prepare.yml
 
     - name: Start the leader, which waits for its followers
-      lambdafs.cluster.transient_unit:
+      lambdafs.cluster._transient_unit:
         name: "{{ __benchmark_leader_unit }}"
         state: started
         argv: [/usr/bin/python3, "{{ __benchmark_run_dir }}/benchmark_leader.py", plan.json, outcome.json]
@@ -46,7 +46,7 @@
           {{ __benchmark_results }}
 
     - name: Start the followers
-      lambdafs.cluster.transient_unit:
+      lambdafs.cluster._transient_unit:
         name: "{{ __benchmark_follower_unit }}"
         state: started
         argv: "{{ __benchmark_program + ['-w'] }}"
@@ -62,7 +62,7 @@
       become: true
 
     - name: Wait for the leader to finish
-      lambdafs.cluster.transient_unit:
+      lambdafs.cluster._transient_unit:
         name: "{{ __benchmark_leader_unit }}"
         state: finished
         timeout: "{{ benchmark_timeout | int + 60 }}"
@@ -70,7 +70,7 @@
       register: __benchmark_end
   always:
     - name: Stop the leader and the followers
-      lambdafs.cluster.transient_unit:
+      lambdafs.cluster._transient_unit:
         name: "{{ item.0 }}"
         state: stopped
       loop: >-

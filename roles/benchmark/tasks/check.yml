@@ -66,7 +66,7 @@
   ansible.builtin.import_tasks: client.yml
 
 - name: Query the benchmark units
-  lambdafs.cluster.transient_unit_info:
+  lambdafs.cluster._transient_unit_info:
     names: "{{ __benchmark_units }}"
   loop: "{{ __benchmark_hosts }}"
   delegate_to: "{{ item }}"

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Compare the benchmark utility's files with the settings
-  lambdafs.cluster.hadoop_config_info:
+  lambdafs.cluster._hadoop_config_info:
     files: >-
       {{ [{'path': __benchmark_jar, 'state': 'file'},
           {'path': __benchmark_key, 'state': 'file', 'owner': lambdafs_ssh_user if __benchmark_has_private_home else none}]

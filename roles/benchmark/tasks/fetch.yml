@@ -49,7 +49,7 @@
     state_dir: "{{ __lambdafs_state_dir }}"
 
 - name: Check that the logs show a complete run
-  lambdafs.cluster.benchmark_log_info:
+  lambdafs.cluster._benchmark_log_info:
     path: "{{ __benchmark_results }}"
     warmup_trials: "{{ __benchmark_plan.warmup_trials }}"
     max_failed_percent: "{{ benchmark_max_failed_percent }}"

@@ -2,9 +2,9 @@
 # After configure.yml
 - name: Store the files that the utility writes on the data volume
   ansible.builtin.include_role:
-    name: lambdafs.cluster.settings
-    tasks_from: data_volume.yml
+    name: lambdafs.cluster.data_volume
+    tasks_from: mount.yml
   vars:
-    _settings_directories: >-
+    _data_volume_directories: >-
       {{ {benchmark_dir ~ '/output': '', benchmark_dir ~ '/latencies': '', benchmark_dir ~ '/random_workload_data': ''} }}
   when: __benchmark_installed

@@ -11,7 +11,7 @@
   become: true
 
 - name: Create the followers' output directories
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ __benchmark_follower_directories }}"
   loop: "{{ benchmark_followers }}"
@@ -27,7 +27,7 @@
   delegate_to: "{{ item }}"
 
 - name: Install the program that drives the utility's menu, and its plan
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: "{{ __benchmark_run_dir }}/benchmark_leader.py"
         content: "{{ lookup('ansible.builtin.file', 'benchmark_leader.py', rstrip=false) }}"

@@ -7,7 +7,7 @@
   when: not __benchmark_installed
 
 - name: Write the utility's configuration and create its output directories
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ __benchmark_setup }}"
   when: __benchmark_installed

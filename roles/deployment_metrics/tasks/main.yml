@@ -29,7 +29,7 @@
 
 # Before the installation, which starts the exporters
 - name: Bind the deployment's exporters to the cluster address
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: /etc/systemd/system/{{ item.key }}.service.d/lambdafs.conf
         content: "{{ lookup('ansible.builtin.template', 'exporter.conf.j2') }}"

@@ -1,6 +1,6 @@
 ---
 # Paths on the control node. Tasks read these instead of the settings
-__deployment_metrics_dir: "{{ deployment_metrics_dir | lambdafs.cluster._local_path(playbook_dir) }}"
+__deployment_metrics_dir: "{{ deployment_metrics_dir | lambdafs.cluster._local_path }}"
 
 # The distribution runs the SQL exporter as this user for any database. The MySQL account has the same name
 __deployment_metrics_account: postgres

@@ -393,11 +393,3 @@ argument_specs:
     author: *author
     version_added: 0.7.0
     options: {driver_vm_ssh_key: *ssh_key}
-  leave_steady:
-    short_description: Alias of the entry point skip_unchanged
-    description: The same as C(skip_unchanged).
-    options: *options
-  look:
-    short_description: Alias of the entry point inspect
-    description: The same as C(inspect).
-    options: *options

@@ -1,6 +1,6 @@
 ---
 - name: Find the logins that accept the old SSH key
-  ansible.builtin.import_tasks: _find_logins.yml
+  ansible.builtin.import_tasks: find_logins.yml
 
 - name: Revoke the old SSH key
   lambdafs.cluster._home_ssh:

@@ -9,7 +9,7 @@
   register: __driver_vm_software_plan
 
 - name: Find the NameNode jar
-  lambdafs.cluster.namenode_jar_info:
+  lambdafs.cluster._namenode_jar_info:
     path: "{{ _driver_vm_jar_path or omit }}"
     homes: "{{ __driver_vm_software_plan.homes }}"
     main_class: "{{ _driver_vm_jar_class }}"

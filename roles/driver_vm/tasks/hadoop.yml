@@ -32,6 +32,6 @@
   when: not ansible_check_mode or _driver_vm_plan.found.installed
 
 - name: Write the shell profile and the driver's SSH key and known hosts
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ [_driver_vm_plan.profile] + __driver_vm_identity_files + _driver_vm_plan.known_hosts }}"

@@ -13,7 +13,7 @@
     loop_var: driver_vm_system
 
 - name: Check that new instances will have the software of λFS and HopsFS
-  lambdafs.cluster.software_preflight_info:
+  lambdafs.cluster._software_preflight_info:
     region: "{{ lambdafs_region }}"
     tiers: "{{ _preflight_tiers }}"
     images: "{{ preflight_images }}"

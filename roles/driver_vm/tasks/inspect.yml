@@ -11,7 +11,7 @@
       bundle_plans: "{{ __driver_vm_plan_names }}"
       # If the earlier plan found everything installed for the same settings, the host is not inspected again
       earlier_plan: "{{ __driver_vm_earlier_plan | default(_driver_vm_plan) | default({}) }}"
-      # ssh_plan() in plugins/module_utils/file_system/_driver_ssh.py builds config and known_hosts_lambdafs beside this key
+      # ssh_plan() in plugins/module_utils/file_system/driver_ssh.py builds config and known_hosts_lambdafs beside this key
       ssh_identity: "{{ driver_vm_ssh_identity }}"
       ssh_group: "{{ __lambdafs_ssh_group }}"
       state_dir: "{{ __lambdafs_state_dir }}"

@@ -1,6 +1,6 @@
 ---
 - name: Check the Hadoop, SSH and NTP configuration for drift
-  lambdafs.cluster.hadoop_config_info:
+  lambdafs.cluster._hadoop_config_info:
     files: >-
       {{ __driver_vm_hadoop_files + _driver_vm_plan.expected_files + [__driver_vm_key_line] + __driver_vm_identity_files }}
   become: true

@@ -35,7 +35,7 @@
     loop_var: __driver_vm_name
 
 - name: Create the missing directories of the basic test and kubectl
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files:
       - {path: "{{ item }}", state: directory, mode: "0755", force: false}

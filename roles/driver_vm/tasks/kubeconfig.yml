@@ -79,7 +79,7 @@
       until: ansible_check_mode or 'token' in __driver_vm_token
 
     - name: Write the driver's kubeconfig
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files:
           - path: "{{ driver_vm_home }}/.kube"
             state: directory

@@ -6,7 +6,7 @@
 
 - name: Check that the missing software can be installed
   ansible.builtin.include_tasks:
-    file: _check_installation.yml
+    file: check_installation.yml
     apply:
       tags: [driver, preflight, install, configure, service, health]
   when: not _driver_vm_plan.complete or _driver_vm_plan.problems | length > 0

@@ -14,3 +14,4 @@
     store: "{{ __lambdafs_records }}"
     files: "{{ __driver_vm_record.files }}"
     known_tags: "{{ __lambdafs_software_tags }}"
+  no_log: true # a URL may have a login

@@ -1,7 +1,7 @@
 ---
 # Must run before the state directory is deleted, because its keys and checksums identify the deployment's files
 - name: Find the homes that have entries of the deployment
-  ansible.builtin.import_tasks: _find_logins.yml
+  ansible.builtin.import_tasks: find_logins.yml
 
 - name: Remove the deployment's entries from the homes
   become: true
@@ -36,7 +36,7 @@
       register: __driver_vm_route_file
 
     - name: Remove the routing rule and its unit
-      ansible.builtin.import_tasks: _remove_route.yml
+      ansible.builtin.import_tasks: remove_route.yml
       when: __driver_vm_route_file.stat.exists
 
     - name: Delete the shell profile, and the links to helm and to the basic test's configuration

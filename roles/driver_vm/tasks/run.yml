@@ -62,7 +62,7 @@
         # Must follow the task above, which removes earlier releases' SSH files from the home directory. While this file is
         # missing, a rerun repeats both tasks
         - name: Write the SSH client configuration for the other hosts
-          lambdafs.cluster.vm_files:
+          lambdafs.cluster._vm_files:
             record: true
             files: "{{ _driver_vm_plan.ssh_config }}"
           when: _driver_vm_plan.is_driver and not __lambdafs_on_aws
@@ -95,16 +95,16 @@
       when: __driver_vm_steps.kubeconfig
 
     - name: Select the address that λFS's client announces
-      ansible.builtin.include_tasks: "{{ '_route.yml' if _driver_vm_plan.routed else '_remove_route.yml' }}"
+      ansible.builtin.include_tasks: "{{ 'route.yml' if _driver_vm_plan.routed else 'remove_route.yml' }}"
       when: __driver_vm_steps.route
 
 - name: Configure time synchronization
   when: __driver_vm_steps.time and _driver_vm_plan.time_files | length > 0
   tags: [driver, service]
   block:
-    # host_plan() in plugins/module_utils/file_system/_driver_plan.py builds /etc/chrony/sources.d/lambdafs.sources
+    # host_plan() in plugins/module_utils/file_system/driver_plan.py builds /etc/chrony/sources.d/lambdafs.sources
     - name: Configure NTP servers
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         record: true
         files: "{{ _driver_vm_plan.time_files }}"
       register: __driver_vm_time_sources

@@ -23,7 +23,7 @@ __driver_vm_public_keys: >-
 __driver_vm_key_is_generated: >-
   {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub'] | select('file'))
      | select('search', ' lambdafs [^ ]+$') is any }}
-# The logins that _find_logins.yml has found; until it runs, only lambdafs_ssh_user
+# The logins that find_logins.yml has found; until it runs, only lambdafs_ssh_user
 __driver_vm_logins: "{{ __driver_vm_key_logins.logins | default([lambdafs_ssh_user]) }}"
 _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file

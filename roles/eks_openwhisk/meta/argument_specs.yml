@@ -550,6 +550,3 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: {}
-  look_at_certificate:
-    short_description: Alias of the entry point inspect_certificate
-    description: The same as C(inspect_certificate).

@@ -24,7 +24,7 @@
           or not _eks_openwhisk_found_host
   rescue:
     - name: Diagnose the failure
-      ansible.builtin.import_tasks: _diagnose.yml
+      ansible.builtin.import_tasks: diagnose.yml
       vars:
         __eks_openwhisk_failure: >-
           {{ 'the Service ' ~ __eks_openwhisk_service ~ ' has no address, expected that of a load balancer or node'

@@ -1,6 +1,6 @@
 ---
 - name: Check that the NameNodes fit on the invoker nodes
-  lambdafs.cluster.openwhisk_capacity_info:
+  lambdafs.cluster._openwhisk_capacity_info:
     region: "{{ lambdafs_region }}"
     instance_type: "{{ lambdafs_eks_invoker_instance_type }}"
     nodes: "{{ [lambdafs_eks_invoker_count | int, lambdafs_eks_invoker_max_count | int] | max }}"

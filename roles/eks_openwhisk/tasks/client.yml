@@ -7,12 +7,12 @@
   tags: [openwhisk, configure]
   block:
     - name: Install the OpenWhisk certificate
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         record: true
         files: "{{ __eks_openwhisk_client_files | rejectattr('owner', 'defined') }}"
 
     - name: Write .wskprops
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files: "{{ __eks_openwhisk_client_files | selectattr('owner', 'defined') }}"
       become: true
       vars:

@@ -14,12 +14,12 @@
       tags: [openwhisk, install, configure, service, health, namenodes]
 
     - name: Install OpenWhisk
-      ansible.builtin.import_tasks: _install.yml
+      ansible.builtin.import_tasks: install.yml
       tags: [openwhisk, install]
 
     - name: Update the queue in a run that has skipped the installation
       ansible.builtin.include_tasks:
-        file: _update_queue.yml
+        file: update_queue.yml
         apply:
           tags: [service, namenodes]
       when: __eks_openwhisk_has_cluster and _eks_openwhisk_release is not defined

@@ -17,7 +17,7 @@
   tags: [openwhisk, service, namenodes]
 
 - name: Check the number of registered NameNode deployments
-  ansible.builtin.import_tasks: _check_surplus.yml
+  ansible.builtin.import_tasks: check_surplus.yml
   vars:
     __eks_openwhisk_present: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
   when: __eks_openwhisk_responds

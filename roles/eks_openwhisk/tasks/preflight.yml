@@ -19,7 +19,7 @@
   ansible.builtin.import_tasks: capacity.yml
 
 - name: Check that every container image can be pulled
-  lambdafs.cluster.openwhisk_images_info:
+  lambdafs.cluster._openwhisk_images_info:
     release: "{{ lambdafs_openwhisk_release }}"
     chart: "{{ __eks_openwhisk_given_chart }}"
     git: "{{ __eks_openwhisk_chart_git }}"

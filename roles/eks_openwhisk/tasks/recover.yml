@@ -13,4 +13,4 @@
       when: __eks_openwhisk_has_cluster
   rescue:
     - name: Diagnose the failure
-      ansible.builtin.import_tasks: _diagnose.yml
+      ansible.builtin.import_tasks: diagnose.yml

@@ -75,6 +75,7 @@
         source: "{{ __eks_openwhisk_jar.source }}"
         checksum: "sha256:{{ __eks_openwhisk_jar.checksum or _driver_vm_jar.checksum }}"
     known_tags: "{{ __eks_openwhisk_jar.known_tags }}"
+  no_log: true # a URL may have a login
   when: __eks_openwhisk_responds and __lambdafs_software_tags is defined and eks_openwhisk_namenode_jar is truthy
 
 - name: Stop the NameNodes that have an old jar, image or configuration

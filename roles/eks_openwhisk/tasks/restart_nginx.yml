@@ -26,4 +26,4 @@
         - not (ansible_check_mode and _eks_openwhisk_release is changed)
   rescue:
     - name: Diagnose the failure
-      ansible.builtin.import_tasks: _diagnose.yml
+      ansible.builtin.import_tasks: diagnose.yml

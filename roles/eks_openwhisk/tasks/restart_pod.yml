@@ -27,7 +27,7 @@
       when: not ansible_check_mode
   rescue:
     - name: Diagnose the failure
-      ansible.builtin.import_tasks: _diagnose.yml
+      ansible.builtin.import_tasks: diagnose.yml
       vars:
         __eks_openwhisk_failure: "pod {{ __eks_openwhisk_old_pod }} is not ready {{ eks_openwhisk_timeout }} s after its restart"
 

@@ -39,7 +39,7 @@
       when: __eks_openwhisk_new_ca.path is defined
 
 - name: Delete the old certificates from IAM
-  lambdafs.cluster.iam_server_certificate:
+  lambdafs.cluster._iam_server_certificate:
     region: "{{ lambdafs_region }}"
     path: "{{ __lambdafs_iam_path }}"
     prefix: "{{ __eks_openwhisk_iam_prefix }}"

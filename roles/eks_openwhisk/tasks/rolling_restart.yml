@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: find.yml
 
 - name: Check the Helm release
-  ansible.builtin.include_tasks: _check_release.yml
+  ansible.builtin.include_tasks: check_release.yml
   when: __eks_openwhisk_has_cluster
 
 - name: Restart the pods that do not recover by themselves

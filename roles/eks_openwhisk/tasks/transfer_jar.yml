@@ -13,7 +13,7 @@
     - eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is not match('file://|$')
   block:
     - name: Check for a jar at the same path on the driver
-      lambdafs.cluster.namenode_jar_info:
+      lambdafs.cluster._namenode_jar_info:
         path: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"
       register: __eks_openwhisk_namesake
 

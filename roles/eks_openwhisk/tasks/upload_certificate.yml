@@ -1,6 +1,6 @@
 ---
 - name: Upload the OpenWhisk certificate to IAM
-  lambdafs.cluster.iam_server_certificate:
+  lambdafs.cluster._iam_server_certificate:
     region: "{{ lambdafs_region }}"
     path: "{{ __lambdafs_iam_path }}"
     prefix: "{{ __eks_openwhisk_iam_prefix }}"

@@ -5,7 +5,7 @@
 
 - name: Check the Helm release unless this run has deployed it
   ansible.builtin.include_tasks:
-    file: _check_release.yml
+    file: check_release.yml
     apply:
       tags: [openwhisk, health]
   when: __eks_openwhisk_has_cluster and _eks_openwhisk_release is not defined

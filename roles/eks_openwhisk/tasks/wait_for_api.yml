@@ -20,4 +20,4 @@
       when: lambdafs_openwhisk_api_host | length > 0
   rescue:
     - name: Diagnose the failure
-      ansible.builtin.import_tasks: _diagnose.yml
+      ansible.builtin.import_tasks: diagnose.yml

@@ -1,9 +1,9 @@
 ---
 # Paths on the control node. Tasks read these instead of the settings
-__eks_openwhisk_chart_git: "{{ eks_openwhisk_chart_git | lambdafs.cluster._local_source(playbook_dir) }}"
+__eks_openwhisk_chart_git: "{{ eks_openwhisk_chart_git | lambdafs.cluster._local_source }}"
 __eks_openwhisk_given_chart: >-
   {{ eks_openwhisk_chart if eks_openwhisk_chart_git or eks_openwhisk_chart_repository
-     else eks_openwhisk_chart | lambdafs.cluster._local_source(playbook_dir) }}
+     else eks_openwhisk_chart | lambdafs.cluster._local_source }}
 __eks_openwhisk_tls_certificate_file: "{{ eks_openwhisk_tls_certificate_file | lambdafs.cluster._local_path }}"
 __eks_openwhisk_tls_chain_file: "{{ eks_openwhisk_tls_chain_file | lambdafs.cluster._local_path }}"
 __eks_openwhisk_tls_key_file: "{{ eks_openwhisk_tls_key_file | lambdafs.cluster._local_path }}"
@@ -104,7 +104,7 @@ __eks_openwhisk_settings:
   pod_start_timeout: "{{ eks_openwhisk_pod_start_timeout | int }}"
   namenode_memory_mb: "{{ eks_openwhisk_namenode_memory_mb | int }}"
   namenode_millicpus: "{{ eks_openwhisk_namenode_millicpus | int }}"
-  # queue_values in module_utils/openwhisk/_queue.py builds haproxy.cfg from these two
+  # queue_values in module_utils/openwhisk/queue.py builds haproxy.cfg from these two
   queue: "{{ _eks_openwhisk_capacity.queue | default(none) }}"
   namenode_timeout_ms: "{{ eks_openwhisk_namenode_timeout_ms | int }}"
   controller_replicas: "{{ eks_openwhisk_controller_replicas | int }}"
@@ -150,13 +150,13 @@ __eks_openwhisk_moved_images: >-
   {{ __eks_openwhisk_newest_digests | dict2items | reject('in', __eks_openwhisk_kept_digests | dict2items)
      | map(attribute='key') }}
 __eks_openwhisk_values: >-
-  {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
+  {{ __eks_openwhisk_settings | lambdafs.cluster._openwhisk_values(eks_openwhisk_values)
      | lambdafs.cluster._plain_values }}
 __eks_openwhisk_sources: >-
   {{ __eks_openwhisk_callers.resources | default({})
-     | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list, eks_openwhisk_internal | bool) }}
+     | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster._as_list, eks_openwhisk_internal | bool) }}
 __eks_openwhisk_puller: >-
-  {{ eks_openwhisk_runtimes | lambdafs.cluster.openwhisk_image_puller(__eks_openwhisk_settings) }}
+  {{ eks_openwhisk_runtimes | lambdafs.cluster._image_puller(__eks_openwhisk_settings) }}
 __eks_openwhisk_log_keeper: >-
   {{ __eks_openwhisk_settings
      | lambdafs.cluster._log_keeper(lookup('ansible.builtin.file', 'keep_logs.sh'), eks_openwhisk_kept_logs_mb | int,

@@ -1,7 +1,7 @@
 ---
 # A variable with higher precedence could override the cache setting, and the results would get the wrong label
 - name: Compare the cache setting on each HopsFS VM with the system that is measured
-  lambdafs.cluster.hadoop_config_info:
+  lambdafs.cluster._hadoop_config_info:
     files:
       - path: "{{ __experiment_hopsfs_conf_dir }}/hdfs-site.xml"
         format: xml

@@ -1,6 +1,6 @@
 ---
 - name: Query the quota for the largest point
-  lambdafs.cluster.aws_preflight_info:
+  lambdafs.cluster._aws_preflight_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"

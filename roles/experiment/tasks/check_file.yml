@@ -10,7 +10,7 @@
     quiet: true
 
 - name: Check the experiment's file
-  lambdafs.cluster.experiment_info:
+  lambdafs.cluster._experiment_info:
     file: "{{ __experiment_path }}"
     folder: "{{ __experiment_dir }}"
     deployment: {}

@@ -16,7 +16,7 @@
     __experiment_unit_hosts: "{{ [__experiment_driver] + __experiment_remaining_hosts }}"
 
 - name: Plan the remaining runs
-  lambdafs.cluster.experiment_info:
+  lambdafs.cluster._experiment_info:
     file: "{{ __experiment.file }}"
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"

@@ -28,7 +28,7 @@
       experiment: [groups, settings]
 
 - name: Count the remaining runs
-  lambdafs.cluster.experiment_info:
+  lambdafs.cluster._experiment_info:
     file: "{{ __experiment.file }}"
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"

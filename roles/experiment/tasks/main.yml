@@ -27,7 +27,7 @@
     quiet: true
 
 - name: Read the experiment and its stored results
-  lambdafs.cluster.experiment_info:
+  lambdafs.cluster._experiment_info:
     file: "{{ __experiment_path }}"
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"

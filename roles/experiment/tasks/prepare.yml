@@ -5,7 +5,7 @@
     __experiment_followers: []
 
 - name: Find the paths that the preparation created
-  lambdafs.cluster.experiment_info:
+  lambdafs.cluster._experiment_info:
     file: "{{ hostvars['localhost'].__experiment.file }}"
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"

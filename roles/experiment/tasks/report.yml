@@ -3,7 +3,7 @@
 - name: Write the tables and figures
   lambdafs.cluster.experiment_report:
     folders: >-
-      {{ [__experiment_folder] + [__experiment_dir] | product(experiment_beside | lambdafs.cluster.as_list) | map('join', '/') }}
+      {{ [__experiment_folder] + [__experiment_dir] | product(experiment_beside | lambdafs.cluster._as_list) | map('join', '/') }}
     path: "{{ __experiment_folder }}"
     prices: "{{ hostvars['localhost'].aws_prices_found | default(omit) }}"
   register: __experiment_report

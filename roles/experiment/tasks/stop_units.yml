@@ -1,7 +1,7 @@
 ---
 # Runs on a driver or on the control node, for __experiment_unit_hosts
 - name: Stop the benchmark units of an interrupted run
-  lambdafs.cluster.transient_unit:
+  lambdafs.cluster._transient_unit:
     name: "{{ item.0 }}"
     state: stopped
   loop: "{{ ['lambdafs-benchmark-leader', 'lambdafs-benchmark-follower'] | product(__experiment_unit_hosts) }}"

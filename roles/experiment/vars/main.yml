@@ -85,12 +85,12 @@ __experiment_clients:
     volume_gib: "{{ lambdafs_hopsfs_namenode_root_volume_gib }}"
     public_address: 1
     spot: "{{ lambdafs_spot | bool }}"
-__experiment_client_costs: "{{ __experiment_clients | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found) }}"
+__experiment_client_costs: "{{ __experiment_clients | lambdafs.cluster._aws_planned_costs(lambdafs_region, aws_prices_found) }}"
 __experiment_client_prices: "{{ __experiment_client_costs.tiers | items2dict(key_name='name', value_name='per_hour') }}"
 __experiment_spot_note: >-
   {{ '. The cost of the added VMs is based on ' ~ __experiment_client_costs.source if lambdafs_spot | bool else '' }}
 __experiment_hourly: >-
-  {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
+  {{ (__experiment_listed.resources | lambdafs.cluster._aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
 
 _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
 

@@ -114,13 +114,6 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: {}
-  install:
-    short_description: Install the driver's software
-    description:
-      - Includes the Python clients with which the modules query ZooKeeper and NDB.
-    author: *author
-    version_added: 0.1.0
-    options: {}
   namenode_config:
     short_description: Write the serverless NameNodes' configuration
     description:

@@ -1,6 +1,6 @@
 ---
 - name: Count the entries in the λFS root directory
-  lambdafs.cluster.hopsfs_namespace_info:
+  lambdafs.cluster._hopsfs_namespace_info:
     login_host: "{{ __file_system_facts.ndb_sql_host }}"
     login_port: "{{ file_system_ndb_sql_port }}"
     login_user: "{{ lambdafs_ndb_user }}"
@@ -26,7 +26,7 @@
   when: __file_system_namespace.entries > 0
 
 - name: Run the λFS basic test
-  lambdafs.cluster.hopsfs_basic_test:
+  lambdafs.cluster._hopsfs_basic_test:
     jar: "{{ driver_vm_basic_test_jar }}"
     hadoop_home: "{{ driver_vm_hadoop_home }}"
     conf_dir: "{{ driver_vm_conf_dir }}"

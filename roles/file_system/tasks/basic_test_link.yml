@@ -1,6 +1,6 @@
 ---
 - name: Create the basic test's configuration directory
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files:
       - path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty | dirname }}"
@@ -25,5 +25,5 @@
     mode: o-rwx # it gets the NameNodes' key
     properties: >-
       {{ _driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})
-         | lambdafs.cluster.hadoop_properties('hdfs_site', 'client') }}
+         | lambdafs.cluster._hadoop_properties('hdfs_site', 'client') }}
   when: __file_system_test_config.stat.exists and not __file_system_test_config.stat.islnk

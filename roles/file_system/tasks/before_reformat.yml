@@ -1,6 +1,6 @@
 ---
 - name: Require that the drivers are configured before their file system is formatted again
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: driver is configured
     state: required
     hosts: "{{ groups['driver_' ~ driver_vm_system] }}"

@@ -1,6 +1,6 @@
 ---
 - name: Format the file system unless it is already formatted
-  lambdafs.cluster.hopsfs_format:
+  lambdafs.cluster._hopsfs_format:
     hadoop_home: "{{ driver_vm_hadoop_home }}"
     conf_dir: "{{ driver_vm_conf_dir }}"
     database: "{{ driver_vm_database }}"

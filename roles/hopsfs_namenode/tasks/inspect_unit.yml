@@ -1,6 +1,6 @@
 ---
 - name: Inspect the NameNode service
-  lambdafs.cluster.hadoop_vm_info:
+  lambdafs.cluster._hadoop_vm_info:
     preinstalled_home: "{{ driver_vm_hadoop_home }}"
     archive_home: "{{ driver_vm_hadoop_home }}"
     jdk: preinstalled

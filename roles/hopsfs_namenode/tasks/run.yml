@@ -15,7 +15,7 @@
         driver_vm_namenode_hosts: "{{ hopsfs_namenode_hosts }}"
 
     - name: Write the NameNode's systemd unit
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files:
           - path: "{{ __hopsfs_namenode_unit }}"
             content: "{{ lookup('ansible.builtin.template', 'hopsfs-namenode.service.j2') }}"

@@ -1,6 +1,6 @@
 ---
 - name: Query whether the HopsFS database is formatted
-  lambdafs.cluster.hopsfs_namespace_info:
+  lambdafs.cluster._hopsfs_namespace_info:
     login_socket: "{{ hopsfs_namenode_ndb_sql_socket }}"
     database: "{{ driver_vm_database }}"
   register: __hopsfs_namenode_namespace

@@ -17,7 +17,7 @@
     quiet: true
 
 - name: Write the operator's policy and the permissions boundary
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: "{{ __lambdafs_state_dir }}"
         state: directory
@@ -48,7 +48,7 @@
   when: lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._parse_duration is truthy
   block:
     - name: Write the deadline's policy and permissions boundary
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files:
           - path: "{{ __iam_policy_dir }}/deadline-policy.json"
             content: "{{ __iam_policy_deadline.managed | to_nice_json(indent=2, sort_keys=false) }}\n"

@@ -9,7 +9,7 @@ __members_instances: >-
   {{ (hostvars['localhost']._preflight_account if _members_vms is skipped else _members_vms).resources.instances }}
 __members_vm_problems: >-
   {{ __members_instances
-     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources,
+     | lambdafs.cluster._vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources,
                                     [] if __members_creates_vms else __members_vm_tiers, ansible_run_tags) }}
 # In check mode, VMs that the run would create or start are not reported as missing
 __members_creates_vms: "{{ ansible_check_mode and '_aws_compute_found' in hostvars['localhost'] }}"

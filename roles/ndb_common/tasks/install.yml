@@ -67,11 +67,11 @@
 
 # The first installation of a cluster decides the version
 - name: Pin the MySQL packages to the cluster's version
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files:
       - path: /etc/apt/preferences.d/lambdafs-ndb
-        # From package_plan() in plugins/module_utils/ndb/_package_plan.py
+        # From package_plan() in plugins/module_utils/ndb/package_plan.py
         content: "{{ _ndb_common_plan.apt.preferences }}"
         mode: "0644"
   when: not _ndb_common_plan.is_pinned

@@ -7,7 +7,7 @@
   when: ndb_common_install_method in ['auto', 'package'] and ndb_common_archive is falsy
   block:
     - name: Gather the version of the cluster's packages
-      lambdafs.cluster.ndb_server_info:
+      lambdafs.cluster._ndb_server_info:
         method: package
         programs: []
       register: __ndb_common_member

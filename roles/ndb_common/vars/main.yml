@@ -2,7 +2,7 @@
 # The cluster according to the inventory. It needs no facts and no plan, so --limit works
 _ndb_common_nodes: >-
   {{ {'mgmd': ndb_common_mgmd_hosts, 'datanode': ndb_common_datanode_hosts, 'sql': ndb_common_sql_hosts}
-     | lambdafs.cluster.ndb_nodes(hostvars) }}
+     | lambdafs.cluster._describe_nodes(hostvars) }}
 _ndb_common_connectstring: >-
   {{ _ndb_common_nodes | selectattr('kind', '==', 'mgmd') | map(attribute='host')
      | map('regex_replace', '$', ':' ~ ndb_common_mgmd_port) | join(',') }}

@@ -69,7 +69,3 @@ argument_specs:
     short_description: Start the data nodes that are new to an existing cluster
     description: Run it on all data nodes, after the SQL nodes were restarted.
     options: *options
-  newcomers:
-    short_description: Alias of the entry point new_nodes
-    description: The same as C(new_nodes).
-    options: *options

@@ -4,6 +4,6 @@
   ansible.builtin.import_tasks: check_stop.yml
 
 - name: Record that the data node can be resized
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: data node can be resized
     state: passed

@@ -31,7 +31,7 @@
 
 - name: Restart the data nodes that have the new configuration
   ansible.builtin.include_tasks: roll_back_round.yml
-  loop: "{{ _ndb_datanode_cluster.outdated_ids | lambdafs.cluster.ndb_restart_rounds(_ndb_datanode_cluster.node_groups) }}"
+  loop: "{{ _ndb_datanode_cluster.outdated_ids | lambdafs.cluster._restart_rounds(_ndb_datanode_cluster.node_groups) }}"
   loop_control:
     loop_var: __ndb_datanode_undone_ids
 

@@ -1,11 +1,11 @@
 ---
 - name: Record that the data directory was inspected
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: data directory
     state: passed
 
 - name: Require that every node that may hold the only copy of data was inspected
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: data directory
     state: required
     hosts: "{{ __ndb_datanode_tier.deciding_hosts }}"

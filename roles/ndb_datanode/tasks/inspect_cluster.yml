@@ -1,6 +1,6 @@
 ---
 - name: Read the record of started data nodes from the management servers
-  lambdafs.cluster.ndb_datanode_info:
+  lambdafs.cluster._ndb_datanode_info:
     data_dir: "{{ ndb_common_datanode_data_dir }}"
     known_file: "{{ ndb_datanode_known_file }}"
     device: ""

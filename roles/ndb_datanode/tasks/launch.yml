@@ -14,7 +14,7 @@
 
 # The unit does not start a recorded node without its data. guard.yml has shown that this is safe now
 - name: Allow a data node that has lost its data to start
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files:
       - path: "{{ ndb_datanode_known_file }}"

@@ -3,12 +3,12 @@
   ansible.builtin.import_tasks: inspect_vm.yml
 
 - name: Record the started node IDs on the data nodes
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ __ndb_datanode_tier.records[inventory_hostname] | lambdafs.cluster._ndb_known_files(ndb_datanode_known_file) }}"
 
 - name: Record the started node IDs on the management servers
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ __ndb_datanode_tier.known_ids | lambdafs.cluster._ndb_known_files(ndb_datanode_known_file) }}"
   delegate_to: "{{ item }}"

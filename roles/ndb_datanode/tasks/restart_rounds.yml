@@ -4,7 +4,7 @@
     file: restart_round.yml
     apply:
       tags: [ndb, service]
-  loop: "{{ _ndb_datanode_steps.restart | lambdafs.cluster.ndb_restart_rounds(_ndb_datanode_cluster.node_groups) }}"
+  loop: "{{ _ndb_datanode_steps.restart | lambdafs.cluster._restart_rounds(_ndb_datanode_cluster.node_groups) }}"
   loop_control:
     loop_var: __ndb_datanode_round
     label: "{{ __ndb_datanode_round | join(', ') }}"

@@ -26,7 +26,7 @@
       when: _ndb_datanode_plan.volume | length > 0
 
     - name: Write the data node's systemd unit, scripts and data directory
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         record: true
         files: "{{ _ndb_datanode_plan.files }}" # __ndb_datanode_files, rendered
       when: _ndb_datanode_plan.files | length > 0

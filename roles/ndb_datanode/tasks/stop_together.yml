@@ -2,7 +2,7 @@
 # The first half of a system restart, which ndb_mgmd_confirm_restart has allowed. A node keeps dialing the addresses that it
 # was started with, so it would never connect to a peer or a management server that has moved
 - name: Require that every data node can be started again
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: data directory
     state: required
     hosts: "{{ __ndb_datanode_tier.hosts }}"

@@ -1,6 +1,6 @@
 ---
 - name: Wait for the data nodes to start
-  lambdafs.cluster.ndb_start_wait:
+  lambdafs.cluster._ndb_start_wait:
     connectstring: "{{ _ndb_common_connectstring }}"
     node_ids: "{{ _ndb_datanode_awaited_ids }}"
     timeout: "{{ ndb_datanode_start_timeout }}"

@@ -1,7 +1,7 @@
 ---
 # Watches the nodes in __ndb_datanode_watched_ids while they join a running cluster
 - name: Wait until the data node has started or keeps failing
-  lambdafs.cluster.ndb_start_wait:
+  lambdafs.cluster._ndb_start_wait:
     connectstring: "{{ _ndb_common_connectstring }}"
     node_ids: ["{{ _ndb_datanode_plan.id }}"]
     timeout: "{{ ndb_datanode_start_timeout }}"

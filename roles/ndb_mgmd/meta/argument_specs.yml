@@ -210,7 +210,3 @@ argument_specs:
     short_description: Restore the data node parameters from before the last change
     description: Runs on any hosts of the cluster, and sets the fact C(ndb_mgmd_undone_changes) on them.
     options: *options
-  settle:
-    short_description: Alias of the entry point record_node_groups
-    description: The same as C(record_node_groups).
-    options: *options

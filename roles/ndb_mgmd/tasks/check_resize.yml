@@ -21,6 +21,6 @@
   diff: false
 
 - name: Record that the configuration fits the new instance type
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: configuration fits the new instance type
     state: passed

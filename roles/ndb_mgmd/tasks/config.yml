@@ -1,7 +1,7 @@
 ---
 # render() in plugins/module_utils/ndb/config_file.py builds config.ini
 - name: Validate or apply the cluster configuration (config.ini)
-  lambdafs.cluster.ndb_config:
+  lambdafs.cluster._ndb_config:
     path: "{{ _ndb_mgmd_plan.config }}"
     nodes: "{{ _ndb_mgmd_plan.nodes }}"
     replicas: "{{ ndb_common_replicas }}"

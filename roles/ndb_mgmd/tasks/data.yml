@@ -1,7 +1,7 @@
 ---
 # A stopped management server may have lost its configuration. Data nodes that have data must not be mistaken for new ones
 - name: Check which data nodes have data on disk
-  lambdafs.cluster.ndb_datanode_info:
+  lambdafs.cluster._ndb_datanode_info:
     node_id: "{{ item.id }}"
     data_dir: "{{ ndb_common_datanode_data_dir }}"
     known_file: /nonexistent

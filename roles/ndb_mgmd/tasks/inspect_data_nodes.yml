@@ -1,6 +1,6 @@
 ---
 - name: Gather memory and CPU count of the data node hosts that have no plan
-  lambdafs.cluster.ndb_server_info:
+  lambdafs.cluster._ndb_server_info:
     programs: [ndbmtd]
   register: __ndb_mgmd_inspected
   delegate_to: "{{ item }}"

@@ -4,4 +4,4 @@
   ansible.builtin.set_fact:
     ndb_mgmd_needed_memory_mb: >-
       {{ __ndb_mgmd_parameters | combine(ndb_mgmd_extra_parameters)
-         | lambdafs.cluster.ndb_needed_memory(ndb_mgmd_deployments | int) }}
+         | lambdafs.cluster._needed_memory_mib(ndb_mgmd_deployments | int) }}

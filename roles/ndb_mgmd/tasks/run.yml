@@ -17,7 +17,7 @@
   tags: [ndb, configure]
   block:
     - name: Write the management server's systemd units, scripts and directories
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         record: true
         files: "{{ _ndb_mgmd_plan.files }}" # __ndb_mgmd_files, rendered
       when: inventory_hostname in __ndb_mgmd_steps.configure and _ndb_mgmd_plan.files | length > 0

@@ -1,7 +1,7 @@
 ---
 # This copy restores the configuration of a management server that has lost its disk
 - name: Save a copy of config.ini on the control node
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: "{{ __lambdafs_state_dir }}"
         state: directory

@@ -11,3 +11,4 @@ galaxy_info:
       versions: [jammy, noble]
 dependencies:
   - role: lambdafs.cluster.ndb_values
+  - role: lambdafs.cluster.delegation

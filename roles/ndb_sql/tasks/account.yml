@@ -1,7 +1,7 @@
 ---
 # The old password stays valid until every client has the new one; then the entry point discard_old_password removes it
 - name: Set the password of the file system account, retaining the old one
-  lambdafs.cluster.ndb_sql_password:
+  lambdafs.cluster._ndb_sql_password:
     login_socket: "{{ ndb_sql_socket }}"
     login_timeout: "{{ ndb_sql_start_timeout }}"
     name: "{{ ndb_sql_user }}"

@@ -1,6 +1,6 @@
 ---
 - name: Write my.cnf and the SQL node's systemd unit
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ _ndb_sql_plan.files }}" # __ndb_sql_files, rendered
   when: _ndb_sql_plan.files | length > 0

@@ -29,7 +29,7 @@
 
     # Created with its final owner, because the AppArmor profile of MySQL's packages does not let mysqld change the owner
     - name: Create the staging directory
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files:
           - path: "{{ _ndb_sql_plan.staging }}"
             state: directory

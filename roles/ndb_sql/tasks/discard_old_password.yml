@@ -8,7 +8,7 @@
       ansible.builtin.include_tasks: plan.yml
 
     - name: Discard the old password
-      lambdafs.cluster.ndb_sql_password:
+      lambdafs.cluster._ndb_sql_password:
         login_socket: "{{ ndb_sql_socket }}"
         login_timeout: "{{ ndb_sql_start_timeout }}"
         name: "{{ ndb_sql_user }}"

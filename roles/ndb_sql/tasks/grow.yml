@@ -1,7 +1,7 @@
 ---
 # Creates node groups from started data nodes that have none, and redistributes every table across all node groups
 - name: Create node groups for new data nodes and redistribute the tables
-  lambdafs.cluster.ndb_node_groups:
+  lambdafs.cluster._ndb_node_groups:
     connectstring: "{{ _ndb_common_connectstring }}"
     replicas: "{{ ndb_common_replicas }}"
     login_socket: "{{ ndb_sql_socket }}"

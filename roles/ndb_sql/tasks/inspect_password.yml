@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: plan.yml
 
 - name: Query the age and state of the file system account's password
-  lambdafs.cluster.ndb_sql_password:
+  lambdafs.cluster._ndb_sql_password:
     login_socket: "{{ ndb_sql_socket }}"
     login_timeout: "{{ ndb_sql_start_timeout }}"
     name: "{{ ndb_sql_user }}"

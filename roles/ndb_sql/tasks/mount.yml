@@ -1,7 +1,7 @@
 ---
 - name: Store the SQL node's data directory on the data volume
   ansible.builtin.import_role:
-    name: lambdafs.cluster.settings
-    tasks_from: data_volume.yml
+    name: lambdafs.cluster.data_volume
+    tasks_from: mount.yml
   vars:
-    _settings_directories: "{{ {ndb_sql_data_dir | dirname: 'ndb-sql.service'} }}"
+    _data_volume_directories: "{{ {ndb_sql_data_dir | dirname: 'ndb-sql.service'} }}"

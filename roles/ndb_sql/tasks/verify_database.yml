@@ -1,7 +1,7 @@
 ---
 # A server that fails at every start joins the cluster for a moment, and can pass the check of the nodes
 - name: Write, read and delete a test row with the file system account
-  lambdafs.cluster.ndb_sql_probe:
+  lambdafs.cluster._ndb_sql_probe:
     login_host: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).host }}"
     login_port: "{{ ndb_sql_port }}"
     login_user: "{{ ndb_sql_user }}"

@@ -5,7 +5,7 @@ __ndb_sql_files:
   my_cnf: {template: my.cnf.j2, path: "{{ ndb_sql_conf_dir }}/my.cnf"}
   unit: {template: ndb-sql.service.j2, path: /etc/systemd/system/ndb-sql.service}
 
-# The keys of my.cnf. host_plan() in plugins/module_utils/ndb/_sql_plan.py provides the computed values
+# The keys of my.cnf. host_plan() in plugins/module_utils/ndb/sql_plan.py provides the computed values
 __ndb_sql_my_cnf:
   general: # ndb_sql_extra_settings overrides these
     max_connections: {setting: ndb_sql_max_connections}

@@ -4,7 +4,7 @@
   when: _own_hosts_plan.to_mark | length > 0
   block:
     - name: Record the identity of the deployment
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files: ["{{ _own_hosts_plan.identity | combine({'mode': '0600'}) }}"]
       connection: local
       delegate_to: localhost
@@ -18,7 +18,7 @@
       when: inventory_hostname in _own_hosts_plan.to_mark
 
     - name: Start the record of what the deployment creates, and mark the host
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files: >-
           {{ [{'path': _own_hosts_plan.mark.path | dirname, 'state': 'directory', 'mode': '0755'}]
              + ([_own_hosts_plan.installed] if inventory_hostname in _own_hosts_plan.unmarked else [])
@@ -29,7 +29,7 @@
       when: inventory_hostname in _own_hosts_plan.to_mark
 
 - name: Record the hosts, their IDs and their SSH host keys
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files: "{{ [_own_hosts_plan.record, _own_hosts_plan.known_hosts] | map('combine', {'mode': '0600'}) }}"
   connection: local
   delegate_to: localhost

@@ -45,7 +45,7 @@
           tags: [always]
 
     - name: Write the missing secrets and the record of the hosts
-      lambdafs.cluster.vm_files:
+      lambdafs.cluster._vm_files:
         files: "{{ __own_hosts_recovery.files }}"
       no_log: true
 

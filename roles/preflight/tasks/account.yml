@@ -12,7 +12,7 @@
   when: lambdafs_ndb_datanode_count | int > 0
 
 - name: Check the AWS account
-  lambdafs.cluster.aws_preflight_info:
+  lambdafs.cluster._aws_preflight_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
@@ -96,8 +96,8 @@
 - name: Print the estimated cost of the deployment
   ansible.builtin.debug:
     msg: >-
-      {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
-         | lambdafs.cluster.cost_lines
+      {{ __preflight_paid | lambdafs.cluster._aws_planned_costs(lambdafs_region, aws_prices_found)
+         | lambdafs.cluster._cost_lines
          + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate_line]
          + [_preflight_account.vcpu_quota] | select | difference(_preflight_account.problems) }}
 

@@ -9,7 +9,7 @@
         rolespec_validate: false
 
     - name: Check the settings
-      lambdafs.cluster.validate_settings:
+      lambdafs.cluster._validate_settings:
 
     - name: Check the programs and Python packages of the control node
       ansible.builtin.assert:

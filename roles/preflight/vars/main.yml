@@ -51,7 +51,7 @@ __preflight_policy: >-
   {{ (__lambdafs_policy_settings | lambdafs.cluster._iam_policies).permissions if preflight_check_rights | bool else {} }}
 
 __preflight_other_deployment: >-
-  {{ __lambdafs_inventory | default({}) | lambdafs.cluster.other_deployment(__lambdafs_deployment) }}
+  {{ __lambdafs_inventory | default({}) | lambdafs.cluster._identity_problem(__lambdafs_deployment) }}
 __preflight_provisioning_tags: [provision, compute, scaling, network, eks, preflight]
 __preflight_adds_data_nodes: "{{ _preflight_account.launching | select('match', 'ndb_datanode') | length > 0 }}"
 __preflight_adds_servers: "{{ _preflight_account.launching | select('match', 'zookeeper|ndb_') | length > 0 }}"

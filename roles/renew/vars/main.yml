@@ -37,4 +37,4 @@ __renew_found:
     due: false
     state: SSH key pair of drivers and clients does not expire
     setting: driver_vm_ssh_key
-__renew_plan: "{{ __renew_found | lambdafs.cluster._renewal_plan(renew_now | lambdafs.cluster.as_list) }}"
+__renew_plan: "{{ __renew_found | lambdafs.cluster._renewal_plan(renew_now | lambdafs.cluster._as_list) }}"

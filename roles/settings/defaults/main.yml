@@ -87,7 +87,7 @@ lambdafs_zookeeper_count: "{{ num_lambda_fs_zk_vms | default(3) }}"
 lambdafs_zookeeper_instance_type: >-
   {{ lambdafs_zk_instance_type | default(__lambdafs_sized.zookeeper_instance_type) }}
 lambdafs_zookeeper_private_ips: >-
-  {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
+  {{ [] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
 lambdafs_zookeeper_ami: ""
 lambdafs_zookeeper_root_volume_gib: 32
 lambdafs_zookeeper_data_volume_gib: 0
@@ -96,7 +96,7 @@ lambdafs_ndb_mgmd_count: 1
 lambdafs_ndb_mgmd_instance_type: >-
   {{ ndb_manager_instance_type | default(__lambdafs_sized.ndb_mgmd_instance_type) }}
 lambdafs_ndb_mgmd_private_ips: >-
-  {{ ndb_mgm_private_ipv4 | default([] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227']) }}
+  {{ ndb_mgm_private_ipv4 | default([] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.6.227']) }}
 lambdafs_ndb_mgmd_ami: ""
 lambdafs_ndb_mgmd_root_volume_gib: 32
 lambdafs_ndb_mgmd_data_volume_gib: 0
@@ -166,7 +166,7 @@ lambdafs_eks_cluster_name: >-
 lambdafs_eks_version: auto
 lambdafs_eks_endpoint_public: true
 lambdafs_eks_endpoint_private: true
-lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
+lambdafs_eks_endpoint_cidrs: [auto]
 lambdafs_eks_logging: []
 lambdafs_eks_authentication_mode: API_AND_CONFIG_MAP
 lambdafs_eks_admins: []

@@ -375,7 +375,7 @@ argument_specs:
         type: list
         elements: str
         default: >-
-          {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
+          {{ [] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
         description:
           - Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address.
           - λFS's NameNode image expects the default. Only for AWS.
@@ -409,7 +409,7 @@ argument_specs:
       lambdafs_ndb_mgmd_private_ips:
         type: list
         elements: str
-        default: "{{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227'] }}"
+        default: "{{ [] if 'subnet-' in lambdafs_subnet_ids | string else ['10.0.6.227'] }}"
         description:
           - Private addresses of the NDB management servers, by index; VMs beyond the list get any free address.
           - λFS's NameNode image expects the default. Only for AWS.
@@ -689,10 +689,10 @@ argument_specs:
       lambdafs_eks_endpoint_cidrs:
         type: list
         elements: str
-        default: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
+        default: [auto]
         description:
           - Public CIDR blocks that may connect to the public endpoint of the Kubernetes API.
-          - By default, the public ones of O(lambdafs_operator_cidrs), or all addresses if that is empty. Only for AWS.
+          - V(auto) is the public ones of O(lambdafs_operator_cidrs), or all addresses if that is empty. Only for AWS.
       lambdafs_eks_logging:
         type: list
         elements: str

@@ -1,7 +1,7 @@
 ---
 # With pipelining, the first module that needs this directory would create it and print a warning
 - name: Create Ansible's temporary directory
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     files:
       - path: ~/.ansible/tmp
         state: directory

@@ -81,7 +81,7 @@ __lambdafs_sized: "{{ __lambdafs_sizes[lambdafs_size] | default(__lambdafs_sizes
 # The control node has listed it, also for a task that a VM delegates
 __lambdafs_tags: "{{ __lambdafs_user_tags | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}"
 __lambdafs_user_tags: >-
-  {{ __lambdafs_kept_tags if lambdafs_tags is none else lambdafs_tags | lambdafs.cluster._or_empty | lambdafs.cluster.as_dict }}
+  {{ __lambdafs_kept_tags if lambdafs_tags is none else lambdafs_tags | lambdafs.cluster._or_empty | lambdafs.cluster._as_dict }}
 __lambdafs_kept_tags: >-
   {{ ((_state_release if _state_release is defined else hostvars.localhost._state_release).resources.security_groups
       | default(__lambdafs_listed.security_groups) | default([])
@@ -93,12 +93,12 @@ __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
 __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
 __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
 __lambdafs_derived:
-  public_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
-  private_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
+  public_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_public_subnet_cidrs | lambdafs.cluster._as_list }}"
+  private_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_private_subnet_cidrs | lambdafs.cluster._as_list }}"
   vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"
 
 # In the user's subnets, the deployment has no network of its own. The role preflight describes them
-__lambdafs_subnet_ids: "{{ lambdafs_subnet_ids | lambdafs.cluster.as_list or [] }}"
+__lambdafs_subnet_ids: "{{ lambdafs_subnet_ids | lambdafs.cluster._as_list or [] }}"
 __lambdafs_user_subnets: "{{ _preflight_account.subnets | default([]) }}"
 __lambdafs_nat_gateway: "{{ lambdafs_nat_gateway | bool and not __lambdafs_subnet_ids }}"
 
@@ -163,12 +163,13 @@ __lambdafs_new_password: >-
   {{ lookup('ansible.builtin.password', '/dev/null', length=32, chars=['ascii_letters', 'digits']) }}
 
 # Lists that may have been typed as text
-__lambdafs_availability_zones: "{{ lambdafs_availability_zones | lambdafs.cluster.as_list }}"
-__lambdafs_operator_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster.as_list }}"
-__lambdafs_ndb_datanode_amis: "{{ lambdafs_ndb_datanode_amis | lambdafs.cluster.as_list }}"
-__lambdafs_eks_endpoint_cidrs: "{{ lambdafs_eks_endpoint_cidrs | lambdafs.cluster.as_list }}"
-__lambdafs_eks_logging: "{{ lambdafs_eks_logging | lambdafs.cluster.as_list }}"
-__lambdafs_eks_admins: "{{ lambdafs_eks_admins | lambdafs.cluster.as_list }}"
+__lambdafs_availability_zones: "{{ lambdafs_availability_zones | lambdafs.cluster._as_list }}"
+__lambdafs_operator_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster._as_list }}"
+__lambdafs_ndb_datanode_amis: "{{ lambdafs_ndb_datanode_amis | lambdafs.cluster._as_list }}"
+__lambdafs_eks_endpoint_cidrs: >-
+  {{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges(lambdafs_eks_endpoint_cidrs) }}
+__lambdafs_eks_logging: "{{ lambdafs_eks_logging | lambdafs.cluster._as_list }}"
+__lambdafs_eks_admins: "{{ lambdafs_eks_admins | lambdafs.cluster._as_list }}"
 
 __lambdafs_tier_settings: >-
   {{ dict(__lambdafs_tier_names

@@ -22,7 +22,7 @@
       changed_when: false # removed at the end of this block
 
     - name: Pack the driver's software
-      lambdafs.cluster.software_archives:
+      lambdafs.cluster._software_archives:
         system: "{{ driver_vm_system }}"
         hadoop_home: "{{ driver_vm_hadoop_home }}"
         java_home: "{{ driver_vm_java_home }}"
@@ -35,7 +35,7 @@
       register: __software_export_packed
 
     - name: Compare the archives with the bundle
-      lambdafs.cluster.software_bundle:
+      lambdafs.cluster._software_bundle:
         path: "{{ __software_export_dir }}"
         incoming: "{{ __software_export_incoming }}"
         archives: "{{ __software_export_packed.archives }}"

@@ -9,7 +9,7 @@
     quiet: true
 
 - name: Move the archives into the bundle and write its checksums
-  lambdafs.cluster.software_bundle:
+  lambdafs.cluster._software_bundle:
     path: "{{ __software_export_dir }}"
     incoming: "{{ __software_export_incoming }}"
     archives: "{{ __software_export_archives | combine }}"

@@ -4,7 +4,7 @@
   when: __lambdafs_on_aws # otherwise the user provides the keys and known_hosts
   block:
     - name: Allow SSH from the control node's IP address
-      lambdafs.cluster.ec2_ssh_access:
+      lambdafs.cluster._ec2_ssh_access:
         region: "{{ lambdafs_region }}"
         cluster_name: "{{ lambdafs_cluster_name }}"
         project: "{{ lambdafs_project }}"
@@ -22,7 +22,7 @@
       ansible.builtin.import_tasks: config.yml
 
     - name: Collect the SSH host keys of the VMs
-      lambdafs.cluster.ec2_host_keys:
+      lambdafs.cluster._ec2_host_keys:
         region: "{{ lambdafs_region }}"
         cluster_name: "{{ lambdafs_cluster_name }}"
         project: "{{ lambdafs_project }}"

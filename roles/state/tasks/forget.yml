@@ -1,6 +1,6 @@
 ---
 - name: Delete the deployment's state from the shared store
-  lambdafs.cluster.deployment_state:
+  lambdafs.cluster._deployment_state:
     state: absent
     directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"

@@ -1,12 +1,12 @@
 ---
 - name: Check that no setting is ignored
-  lambdafs.cluster.validate_sources:
+  lambdafs.cluster._validate_sources:
 
 - name: Check the identity of the deployment
   ansible.builtin.import_tasks: identity.yml
 
 - name: Lock and synchronize the deployment's state
-  lambdafs.cluster.deployment_state:
+  lambdafs.cluster._deployment_state:
     directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"
     path: "{{ __state_path }}"

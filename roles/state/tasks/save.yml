@@ -1,6 +1,6 @@
 ---
 - name: Save the state to the shared store
-  lambdafs.cluster.deployment_state:
+  lambdafs.cluster._deployment_state:
     directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"
     path: "{{ __state_path }}"

@@ -1,6 +1,6 @@
 ---
 - name: Record the sizing in AWS
-  lambdafs.cluster.deployment_sizing:
+  lambdafs.cluster._deployment_sizing:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"

@@ -22,7 +22,7 @@
     __status_setting: status_html
     __status_kind: status.html
     __status_path: "{{ status_html | lambdafs.cluster._local_path }}"
-    __status_content: "{{ __status_report | lambdafs.cluster.status_html(now(utc=true, fmt='%Y-%m-%d %H:%M UTC')) }}"
+    __status_content: "{{ __status_report | lambdafs.cluster._status_html(now(utc=true, fmt='%Y-%m-%d %H:%M UTC')) }}"
   when: status_html is truthy and not ansible_check_mode
 
 # Last, so that the page is printed anyway: its AWS data is valid even if results from VMs are missing

@@ -27,7 +27,7 @@
       when: __status_ndb_serves
 
     - name: Inspect the file system namespaces
-      lambdafs.cluster.hopsfs_namespace_info:
+      lambdafs.cluster._hopsfs_namespace_info:
         login_socket: "{{ ndb_sql_socket }}"
         database: "{{ item }}"
       loop: "{{ _ndb_sql_databases }}"

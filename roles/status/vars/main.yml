@@ -72,7 +72,7 @@ __status_release_keys: [chart, name, namespace, revision, status]
 __status_report: >-
   {{
     __status_resources
-    | lambdafs.cluster.status_report(
+    | lambdafs.cluster._status_report(
         lambdafs_cluster_name, lambdafs_region, __status_answers, __status_ndb_answers,
         __status_openwhisk_answer | default({}), __status_hosts, __status_certificates)
     | combine(__status_of_cloud.extras,
@@ -86,7 +86,7 @@ __status_of_cloud: "{{ __status_clouds['aws' if __lambdafs_on_aws else 'none'] }
 __status_clouds:
   aws:
     extras:
-      costs: "{{ __status_resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found) }}"
+      costs: "{{ __status_resources | lambdafs.cluster._aws_costs(lambdafs_region, aws_prices_found) }}"
       deadline: "{{ __status_deadline.report | default({'state': 'unknown', 'text': __status_deadline.msg}) }}"
     problems: "{{ __status_differences }}"
   none:
@@ -101,16 +101,16 @@ __status_hosts: >-
   {{ groups['all'] + (groups['all'] | map('extract', hostvars, 'instance_id') | select('defined')) }}
 __status_problems: >-
   {{ __status_resources.instances
-     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources) }}
+     | lambdafs.cluster._vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources) }}
 # The same problems, plus the VMs that the settings require but that do not exist
 __status_differences: >-
   {{ __status_resources.instances
-     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources,
+     | lambdafs.cluster._vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources,
                                     __lambdafs_vm_tiers) }}
 __status_text: >-
   {{
     __status_report | to_nice_json(ensure_ascii=false) if status_format == 'json'
-    else __status_report | lambdafs.cluster.status_page
+    else __status_report | lambdafs.cluster._status_page
   }}
 __status_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}

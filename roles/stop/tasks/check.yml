@@ -8,7 +8,7 @@
         tasks_from: check_stop.yml
         public: true
     - name: Record that the data survives a stop
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: data survives a stop
         state: passed
       when: _ndb_datanode_plan is not unreachable

@@ -41,7 +41,7 @@
   tags: [ndb]
   block:
     - name: Require that the data of every data node survives a stop
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: data survives a stop
         state: required
         hosts: "{{ __stop_unsure | map(attribute='name') }}"
@@ -112,7 +112,7 @@
 - name: Report the remaining costs
   ansible.builtin.debug:
     msg: >-
-      {{ __stop_found.resources | lambdafs.cluster.aws_costs(lambdafs_region) | lambdafs.cluster.cost_lines
+      {{ __stop_found.resources | lambdafs.cluster._aws_costs(lambdafs_region) | lambdafs.cluster._cost_lines
          + ['start.yml starts the deployment again; teardown.yml removes it.'] }}
   tags: [always]
 - name: List the instances in the deployment's security groups

@@ -1,6 +1,6 @@
 ---
 - name: Require that the teardown was confirmed
-  lambdafs.cluster.guard:
+  lambdafs.cluster._guard:
     name: teardown is confirmed
     state: required
     hosts: ["{{ inventory_hostname }}"]
@@ -68,4 +68,4 @@
   when: lambdafs_state_store != 'folder'
 
 - name: Delete the state on the control node
-  ansible.builtin.import_tasks: _state_files.yml
+  ansible.builtin.import_tasks: state_files.yml

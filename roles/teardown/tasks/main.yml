@@ -40,7 +40,7 @@
   when: __teardown_found.plan | length == 0
 
 - name: Require the confirmation
-  ansible.builtin.import_tasks: _confirm.yml
+  ansible.builtin.import_tasks: confirm.yml
   vars:
     __teardown_listed: the {{ __teardown_found.plan | length - __teardown_found.kept | length }} resources listed above
 

@@ -18,7 +18,7 @@
     __teardown_own: >-
       {{ __lambdafs_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__teardown_inspected'})
          | lambdafs.cluster._own_teardown_plan(_own_hosts_plan, lambdafs_eks | bool, groups, __lambdafs_state_dir,
-                                               confirm_lost_hosts | default('') | lambdafs.cluster.as_list) }}
+                                               confirm_lost_hosts | default('') | lambdafs.cluster._as_list) }}
   run_once: true
 
 - name: Check that the hosts belong to the deployment of this state directory
@@ -51,11 +51,11 @@
   run_once: true
 
 - name: Require the confirmation
-  ansible.builtin.import_tasks: _confirm.yml
+  ansible.builtin.import_tasks: confirm.yml
   vars:
     __teardown_listed: what is listed above
   run_once: true
 
-# _own_destroy.yml is included, not imported, so that --start-at-task cannot bypass its guard
+# own_destroy.yml is included, not imported, so that --start-at-task cannot bypass its guard
 - name: Remove the deployment from Kubernetes and the hosts
-  ansible.builtin.include_tasks: _own_destroy.yml
+  ansible.builtin.include_tasks: own_destroy.yml

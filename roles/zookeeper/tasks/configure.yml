@@ -7,7 +7,7 @@
   when: not _zookeeper_plan.complete
 
 - name: Write zoo.cfg and create the ZooKeeper directories
-  lambdafs.cluster.zookeeper_config:
+  lambdafs.cluster._zookeeper_config:
     path: "{{ zookeeper_conf_dir }}/zoo.cfg"
     settings: "{{ _zookeeper_plan.settings }}" # __zookeeper_zoo_cfg and zookeeper_extra_settings
     server_id: "{{ _zookeeper_plan.id }}"
@@ -18,7 +18,7 @@
   when: not _zookeeper_plan.has_settings
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter
-  lambdafs.cluster.vm_files:
+  lambdafs.cluster._vm_files:
     record: true
     files: "{{ _zookeeper_plan.files }}" # __zookeeper_files, rendered
   when: _zookeeper_plan.files | length > 0

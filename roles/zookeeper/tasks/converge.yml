@@ -114,4 +114,4 @@
   run_once: true
   when:
     - _zookeeper_live.quorum and __zookeeper_steps.join
-    - __zookeeper_tier.joined | lambdafs.cluster.zookeeper_problems | length == 0
+    - __zookeeper_tier.joined | lambdafs.cluster._server_problems | length == 0

@@ -15,7 +15,7 @@
       mixed_data: "{{ __zookeeper_tier.mixed_data }}"
 
 - name: Write the initial member list
-  lambdafs.cluster.zookeeper_config:
+  lambdafs.cluster._zookeeper_config:
     path: "{{ zookeeper_conf_dir }}/zoo.cfg"
     settings: "{{ _zookeeper_plan.settings }}"
     server_id: "{{ _zookeeper_plan.id }}"

@@ -12,10 +12,10 @@
 
 - name: Check that the remaining hosts form a valid ensemble
   ansible.builtin.assert:
-    that: __zookeeper_remaining | lambdafs.cluster.zookeeper_problems | length == 0
+    that: __zookeeper_remaining | lambdafs.cluster._server_problems | length == 0
     fail_msg: >-
       without {{ zookeeper_leaving_hosts | join(', ') }}:
-      {{ __zookeeper_remaining | lambdafs.cluster.zookeeper_problems | join('; ') }}
+      {{ __zookeeper_remaining | lambdafs.cluster._server_problems | join('; ') }}
     quiet: true
   run_once: true
   tags: [zookeeper, preflight, service]

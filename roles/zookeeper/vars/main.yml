@@ -32,7 +32,7 @@ __zookeeper_zoo_cfg:
 
 # The ensemble according to the inventory. It needs no facts and no plan, so --limit works
 __zookeeper_servers: >-
-  {{ zookeeper_hosts | lambdafs.cluster.zookeeper_servers(
+  {{ zookeeper_hosts | lambdafs.cluster._describe_servers(
        hostvars, zookeeper_first_server_id,
        {'client': zookeeper_client_port, 'quorum': zookeeper_quorum_port, 'election': zookeeper_election_port}) }}
 # The servers, with only the keys that zookeeper_info accepts. keep_keys is slow: it parses its documentation for each server

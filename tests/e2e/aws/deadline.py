@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer import Timer, read_timer, running_timers
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.timer import Timer, read_timer, running_timers
 
 from lab.aws.moto_fixes.identities import OPERATOR
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import document, iam_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.policies import document, iam_policies
 
 from lab.aws.moto_fixes.identities import OPERATOR
 from tests.e2e.harness.site import CHECKOUT

@@ -8,4 +8,4 @@
     - role: lambdafs.cluster.preflight
 
 - name: Create or update the resources
-  ansible.builtin.import_playbook: ../../../playbooks/provision.yml
+  ansible.builtin.import_playbook: ../../../playbooks/plays/provision.yml

@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: account_lifecycle.yml
 
 - name: Load the inventory
-  ansible.builtin.import_playbook: ../../../playbooks/vms.yml
+  ansible.builtin.import_playbook: ../../../playbooks/plays/vms.yml
 
 - name: Report the hosts
   hosts: localhost

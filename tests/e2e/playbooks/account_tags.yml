@@ -10,10 +10,10 @@
     - role: lambdafs.cluster.preflight
 
 - name: Create or update the resources
-  ansible.builtin.import_playbook: ../../../playbooks/provision.yml
+  ansible.builtin.import_playbook: ../../../playbooks/plays/provision.yml
 
 - name: Apply the deadline
-  ansible.builtin.import_playbook: ../../../playbooks/_stop_after.yml
+  ansible.builtin.import_playbook: ../../../playbooks/plays/stop_after.yml
 
 - name: Finish the EKS cluster
   ansible.builtin.import_playbook: account_eks.yml

@@ -15,7 +15,7 @@ from time import monotonic
 from typing import Any
 from urllib.request import Request, urlopen
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import WEB_ACTIONS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.haproxy import WEB_ACTIONS
 
 from lab.kubernetes import packages
 from tests.e2e.harness.polling import polling

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Self
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 from tests.e2e.harness.site import CHECKOUT, Site
 from tests.e2e.services.database import DATABASE, MANAGER, password_file

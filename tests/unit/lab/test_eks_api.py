@@ -8,7 +8,7 @@ from typing import Any
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import ROLE_UNKNOWN
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.aws_modules import ROLE_UNKNOWN
 from botocore.exceptions import ClientError
 from moto import mock_aws
 

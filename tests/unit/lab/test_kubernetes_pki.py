@@ -6,7 +6,7 @@ import ssl
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.tls import client_context
 
 from lab.kubernetes import pki
 from tests.unit.handshake import run_handshake

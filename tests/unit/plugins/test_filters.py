@@ -3,7 +3,7 @@
 import re
 
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.filter import _private, public
+from ansible_collections.lambdafs.cluster.plugins.filter import _internal, public
 
 from tests.repository import ROOT, project_files
 
@@ -18,7 +18,7 @@ def used_in(*directories: str) -> set[str]:
 
 
 def test_ansible_has_only_two_files_to_search():
-    assert {path.name for path in DIRECTORY.glob("*.py")} == {"public.py", "_private.py"}
+    assert {path.name for path in DIRECTORY.glob("*.py")} == {"public.py", "_internal.py"}
 
 
 def test_each_public_filter_has_its_documentation():
@@ -30,12 +30,12 @@ def test_each_public_filter_has_its_documentation():
 
 def test_each_filter_that_a_template_names_exists():
     used = used_in("roles", "playbooks", "inventory", "group_vars", "examples", "molecule", "bench", "lab", "tests")
-    assert used - {*_private.FilterModule().filters(), *public.FilterModule().filters()} == set()
+    assert used - {*_internal.FilterModule().filters(), *public.FilterModule().filters()} == set()
 
 
-def test_the_collection_uses_each_private_filter():
-    assert set(_private.FilterModule().filters()) - used_in("roles", "playbooks", "inventory") == set()
+def test_the_collection_uses_each_internal_filter():
+    assert set(_internal.FilterModule().filters()) - used_in("roles", "playbooks", "inventory") == set()
 
 
-def test_no_two_private_filters_have_the_same_name():
-    assert len(_private.FilterModule().filters()) == len(_private.FUNCTIONS)
+def test_no_two_internal_filters_have_the_same_name():
+    assert len(_internal.FilterModule().filters()) == len(_internal.FUNCTIONS)

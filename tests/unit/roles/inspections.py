@@ -70,11 +70,12 @@ def _hadoop(options: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-_RESULTS = {"ndb_server_info": _ndb, "zookeeper_server_info": _zookeeper, "hadoop_vm_info": _hadoop}
+_RESULTS = {"_ndb_server_info": _ndb, "_zookeeper_server_info": _zookeeper, "_hadoop_vm_info": _hadoop}
 
 
 def inspection(module: str, options: dict[str, Any]) -> dict[str, Any]:
     """The result, without fingerprints. Like the module, it rejects an option that is not documented."""
+    module = module.removeprefix("lambdafs.cluster.")
     documentation = import_module(f"ansible_collections.lambdafs.cluster.plugins.modules.{module}").DOCUMENTATION
     documented = {*yaml.load(documentation, Loader=yaml.CSafeLoader)["options"], "files", "restart_asked_ago"}
     assert options.keys() <= documented

@@ -10,7 +10,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS, planned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import _wanted
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.plain_values import plain
 
 from tests.repository import ROOT
 from tests.unit.roles.inspections import inspection

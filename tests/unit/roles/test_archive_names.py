@@ -1,7 +1,7 @@
 """An archive may have any compression, and its URL a query."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.planning import PlanError
 
 from tests.unit.roles.role_templates import on_server
 from tests.unit.roles.test_driver_plan import GIVEN, plan

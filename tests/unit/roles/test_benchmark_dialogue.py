@@ -14,15 +14,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import completeness_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.completeness import completeness_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     check_logs,
     lines_of,
     measured_trials,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import benchmark_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.rate_limiter import load_of_vm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import setting_defaults
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import throughput_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit
 
 from tests.repository import ROOT
@@ -109,5 +109,5 @@ def test_the_workload_logs_its_throughput_and_writes_latencies_by_operation(dire
     workload += "interleaved.bm.iat.distribution: PARETO\n"
     (directory / "workload.yaml").write_text(workload, encoding="utf-8")
     run(directory, "random_workload")
-    assert throughput_of(lines_of(directory / "leader.log"))[0] > 0
+    assert load_of_vm(lines_of(directory / "leader.log"))[0].completed > 0
     assert "READ.txt" in {file.name for file in directory.glob("random_workload_data/*/*")}

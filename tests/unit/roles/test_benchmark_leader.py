@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import KEY_PROPERTY
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 

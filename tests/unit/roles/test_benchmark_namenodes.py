@@ -9,8 +9,8 @@ from itertools import count
 from time import monotonic
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import _WANTS_STATUS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WANTS_STATUS
 
 from tests.repository import load_program
 
@@ -163,7 +163,7 @@ def test_only_the_answer_of_an_action_that_exited_is_no_error(status, is_error):
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):
             bodies.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-            has_headers = _WANTS_STATUS in self.headers and self.headers["Authorization"] == "Basic id:key"
+            has_headers = WANTS_STATUS in self.headers and self.headers["Authorization"] == "Basic id:key"
             self.send_error(status if has_headers else 500)
 
     with HTTPServer(("127.0.0.1", 0), Handler) as server:

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 from ansible.template import trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.planning import PlanError
 
 from tests.unit.roles.test_driver_vm import CHECKSUM, GROUPS, plan, roles
 

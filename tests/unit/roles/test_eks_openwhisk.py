@@ -8,12 +8,12 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import log_keeper
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_values import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.log_keeper import log_keeper
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.release_values import (
     first_values,
     secret_values,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import mounts_secret
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.role_checks import mounts_secret
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles

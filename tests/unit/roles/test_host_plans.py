@@ -6,8 +6,8 @@ import re
 
 import pytest
 from ansible.template import trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import options_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.planning import PlanError
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import options_of
 
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import static_tasks, tasks_of
@@ -44,7 +44,7 @@ def test_every_file_is_compared_and_a_new_host_has_its_directories_checked(role)
     roles = on_server(role)
     paths = {file["path"] for file in roles.plan(role, check=True)["files"]}
     (_inspection, options), (check, _directories) = roles.inspections
-    assert (paths, check) == (set(options["files"]), "_directories_check")
+    assert (paths, check) == (set(options["files"]), "lambdafs.cluster._directories_check")
 
 
 def test_ndb_does_not_get_a_directory_of_zookeeper():

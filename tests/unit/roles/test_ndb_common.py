@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.role_checks import (
     is_valid_key,
     repository_key_problems,
 )

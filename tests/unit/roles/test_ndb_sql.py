@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.apparmor import apparmor_rules
 
 from tests.unit.roles.role_templates import on_server
 

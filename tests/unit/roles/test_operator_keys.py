@@ -24,7 +24,7 @@ def test_keys_are_added_and_revoked_and_those_of_others_stay(tmp_path):
     def apply(*keys):
         given = {"lambdafs_operator_keys": keys, "lambdafs_ssh_user": getpass.getuser(), "instance_id": "i-1"}
         given["ec2_launch_time"] = "2020-01-01"
-        code, output = play("playbooks/_operator_keys.yml", inventory, "-e", json.dumps(given), HOME=str(tmp_path))
+        code, output = play("playbooks/plays/operator_keys.yml", inventory, "-e", json.dumps(given), HOME=str(tmp_path))
         assert code == 0, output
         return output
 

@@ -13,13 +13,13 @@ from typing import Any
 
 import botocore.session
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     permissions_problem,
     permissions_warning,
     simulations,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.policies import iam_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.policies import deadline_policies
 from botocore import xform_name
 
 from lab.aws.policy import Permission, allows, matches_resource, resource_tags

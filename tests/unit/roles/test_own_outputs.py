@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KINDS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import load
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import is_foreign, kubeconfig_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.outputs import is_foreign, kubeconfig_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import publishing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError
 
@@ -143,7 +143,7 @@ def test_what_the_roles_write_is_ours(tmp_path):
         "hostvars": {"a": {"private_ip_address": "127.0.0.1"}},
     }
     roles = Roles("settings", "deployment_metrics", "experiment", nothing={kind.name: [] for kind in KINDS}, **hosts)
-    report = "nothing | lambdafs.cluster.status_report('ours', 'eu-west-1')"
+    report = "nothing | lambdafs.cluster._status_report('ours', 'eu-west-1')"
     written = {
         "alerts.yml": roles.render("deployment_metrics", "alerts.yml.j2"),
         "dashboard.json": (ROOT / "roles/deployment_metrics/files/dashboard.json").read_text(encoding="utf-8"),
@@ -151,7 +151,7 @@ def test_what_the_roles_write_is_ours(tmp_path):
         "groups.json": roles.value("__experiment_groups_found | to_nice_json"),
         "prices.json": json.dumps(load(None, "eu-west-1", 0, "prices")),
         "prometheus.yml": roles.render("deployment_metrics", "prometheus.yml.j2"),
-        "status.html": roles.value(f"{report} | lambdafs.cluster.status_html('now')"),
+        "status.html": roles.value(f"{report} | lambdafs.cluster._status_html('now')"),
         "status.json": roles.value(f"{report} | to_nice_json"),
     }
     for name, text in written.items():
@@ -182,7 +182,7 @@ def test_roles_keep_the_files_and_the_mode_of_a_directory_of_the_user(tmp_path):
     def rejected(task):
         return {"block": [task], "rescue": [{"ansible.builtin.meta": "noop"}]}
 
-    deletion = yaml.safe_load((ROOT / "roles/teardown/tasks/_state_files.yml").read_text(encoding="utf-8"))[-1]
+    deletion = yaml.safe_load((ROOT / "roles/teardown/tasks/state_files.yml").read_text(encoding="utf-8"))[-1]
     tasks = [
         role("ndb_mgmd", "save_config"),
         rejected(role("deployment_metrics", "files")),

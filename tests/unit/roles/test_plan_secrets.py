@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import MIXED, URLS
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import ROLES, options_of
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.secret_values import MIXED, URLS
 
 from tests.e2e.harness.leaks import Recording
 from tests.unit.roles.role_templates import PLAN_ACTION, task_of_plan
@@ -136,7 +136,7 @@ def test_the_tasks_behind_a_plan_show_no_secret_part(tmp_path):
         plan_task("zookeeper", register="_zookeeper_plan"),
         {"include_role": {"name": "lambdafs.cluster.zookeeper", "tasks_from": "configure"}},
         plan_task("driver_vm", register="_driver_vm_plan"),
-        {"lambdafs.cluster.vm_files": {"files": ["{{ _driver_vm_plan.profile }}"]}},
+        {"lambdafs.cluster._vm_files": {"files": ["{{ _driver_vm_plan.profile }}"]}},
         {"lambdafs.cluster._program_output": FAILING, "ignore_errors": True},
         {"debug": {"msg": "{{ lookup('lambdafs.cluster._redacted', value=driver_vm_environment) }}"}},
         {"lambdafs.cluster._redact_logs": {"path": str(tmp_path), "state_dir": str(tmp_path)}, "check_mode": False},

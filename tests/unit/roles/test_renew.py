@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.tls import client_context
 
 from tests.repository import ROOT
 from tests.unit.handshake import run_handshake

@@ -6,14 +6,13 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache
-from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.blanks import is_optional, or_empty
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.paths import local_path, local_source
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import read_role_options
 from jinja2 import Environment, nodes
 
 from tests.repository import ROOT
@@ -86,7 +85,7 @@ def uses() -> dict[str, set[tuple[str, str]]]:
     names, jinja = OPTIONAL | LOCAL_PATHS, Environment(autoescape=True)
     patterns = [f"roles/*/{kind}/*" for kind in ("defaults", "handlers", "tasks", "templates", "vars")]
     for path in (
-        path for one in (*patterns, "playbooks/*.yml", "inventory/group_vars/*.yml") for path in ROOT.glob(one)
+        path for one in (*patterns, "playbooks/**/*.yml", "inventory/group_vars/*.yml") for path in ROOT.glob(one)
     ):
         text = path.read_text(encoding="utf-8")
         content = yaml.load(text, Loader=yaml.CBaseLoader) if path.suffix == ".yml" else text  # noqa: S506 - strings
@@ -132,13 +131,6 @@ def test_paths_are_resolved_as_in_a_shell(tmp_path, monkeypatch, typed, meant):
 @pytest.mark.parametrize("source", ["", "none", "s3://bucket/a/", "https://host/$HOME", "git@host:chart.git"])
 def test_other_sources_are_not_paths(source):
     assert local_source(source) == source
-
-
-def test_a_path_that_an_earlier_release_resolved_is_still_found(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    Path("playbooks/backups").mkdir(parents=True)
-    assert local_path("backups", f"{tmp_path}/playbooks") == f"{tmp_path}/playbooks/backups"
-    assert local_path("new", f"{tmp_path}/playbooks") == f"{tmp_path}/new"
 
 
 def rejected(**given: Any) -> set[str]:

@@ -8,7 +8,7 @@ import pytest
 from ansible.errors import AnsibleError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import read_role_options
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles

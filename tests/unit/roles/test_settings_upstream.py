@@ -27,7 +27,7 @@ PLAYBOOK = """\
     - ansible.builtin.import_role:
         name: lambdafs.cluster.settings
         rolespec_validate: false
-    - lambdafs.cluster.validate_settings:
+    - lambdafs.cluster._validate_settings:
       register: checked
     - ansible.builtin.copy:
         content: "{{ [dict(names | zip(query('ansible.builtin.vars', *names))), checked] | to_json }}"

@@ -6,7 +6,7 @@ import json
 import tarfile
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import checksum_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.leftovers import checksum_of
 
 from tests.unit.static_hosts import play, write_inventory
 

@@ -19,7 +19,7 @@ PLAYBOOK = """
     - ansible.builtin.add_host: {name: "{{ item }}", instance_id: "i-{{ item }}"}
       loop: "{{ groups['all'] }}"
     - ansible.builtin.import_role: {name: lambdafs.cluster.teardown, tasks_from: inspect_instances.yml}
-    - ansible.builtin.import_role: {name: lambdafs.cluster.teardown, tasks_from: _confirm.yml}
+    - ansible.builtin.import_role: {name: lambdafs.cluster.teardown, tasks_from: confirm.yml}
 """
 
 

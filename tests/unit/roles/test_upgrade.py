@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import UPGRADED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.packages import UPGRADED
 
 from tests.unit.roles.role_templates import Roles
 

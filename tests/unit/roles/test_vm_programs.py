@@ -14,7 +14,7 @@ import urllib.request
 from contextlib import contextmanager
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import content_of, on_server

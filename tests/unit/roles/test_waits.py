@@ -1,20 +1,20 @@
 """A wait leaves its failure to a task that quotes the service's log, and that notices the failure by its message."""
 
 import json
-from importlib import import_module
 from itertools import pairwise
 
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.job_action import JobAction
 
 from tests.repository import ROOT
+from tests.unit.actions import has_action
 from tests.unit.playbook_tasks import static_tasks
 from tests.unit.static_hosts import play, write_inventory
 
 OURS = "lambdafs.cluster."
 CRASH = """#!/usr/bin/python
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.failure_message import reports_errors
 
 def main():
     module = AnsibleModule({"password": {"no_log": True}})
@@ -54,8 +54,7 @@ def test_a_wait_of_another_collection_fails_if_its_module_crashes(tmp_path):
 
 def test_a_wait_that_never_fails_uses_an_action_that_always_has_a_message():
     modules = {next(key for key in task if "." in key) for task in waits() if task["failed_when"] == "false"}
-    actions = [import_module(f"ansible_collections.{OURS}plugins.action.{name.removeprefix(OURS)}") for name in modules]
-    assert actions and all(issubclass(action.ActionModule, JobAction) for action in actions)
+    assert modules and all(has_action(name, JobAction) for name in modules)
 
 
 def test_a_failure_has_a_message_whether_the_module_raises_or_cannot_be_loaded(tmp_path):

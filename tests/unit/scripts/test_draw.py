@@ -11,7 +11,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.action import experiment_info, experiment_report
+from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
+from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
 
 from tests.repository import ROOT, load_program
 from tests.unit.plugins.action.test_experiment import run

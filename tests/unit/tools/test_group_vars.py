@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import read_role_options
 
 from tests.repository import ROOT
 from tools.group_vars import HEADER, describe, render

@@ -7,7 +7,7 @@ import sys
 
 import psutil
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 from tests.repository import ROOT
 

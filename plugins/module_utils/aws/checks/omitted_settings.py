@@ -12,13 +12,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
-    Resource,
-    select_security_group,
-    user_subnet_ids,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import configured_ranges
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import endpoint_ranges
+from ...common.aws_resources import Resource, select_security_group, user_subnet_ids
+from ...settings.endpoint_ranges import endpoint_ranges
+from ..network.ssh_access import configured_ranges
 
 Settings = Mapping[str, Any]
 

@@ -14,9 +14,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, SCALED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _request_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
+from ...common.tiers import ALL, SCALED
+from ..compute.instance_plan import LIVE_STATES
 
 Answer = Mapping[str, Any]
 
@@ -190,7 +189,7 @@ def architectures_of(types: Iterable[Answer]) -> dict[str, list[str]]:
     return {item["InstanceType"]: item["ProcessorInfo"]["SupportedArchitectures"] for item in types}
 
 
-def _complete_tiers(tiers: Iterable[Tier], instances: Sequence[Answer]) -> set[str]:
+def complete_tiers(tiers: Iterable[Tier], instances: Sequence[Answer]) -> set[str]:
     """The names of the tiers that launch nothing, because the deployment has all of their instances."""
     counts = {tier.name: tier.count for tier in tiers}
     live = [one["tags"] for one in instances if one["state"] in LIVE_STATES]
@@ -383,7 +382,7 @@ def vcpu_problem(quota: float, running: int, asked: int, region: str = "") -> st
         f"the account's quota is {quota:g} vCPUs of standard instances, other instances use {running} and this "
         f"cluster needs {asked}; expected {running + asked} or more; stop instances, choose smaller instance types, "
         "or request a higher quota and wait for its approval: "
-        f"{_quota_request(STANDARD_VCPU_QUOTA, running + asked, region)}"
+        f"{quota_request(STANDARD_VCPU_QUOTA, running + asked, region)}"
     )
 
 
@@ -406,11 +405,11 @@ def elastic_ip_problem(
     return (
         f"the account uses {len(addresses)} of {quota:g} Elastic IPs and this cluster needs {missing} more; "
         "release one, set lambdafs_nat_gateway to false, or request a higher quota and wait for its approval: "
-        f"{_quota_request(ELASTIC_IP_QUOTA, len(addresses) + missing, region)}"
+        f"{quota_request(ELASTIC_IP_QUOTA, len(addresses) + missing, region)}"
     )
 
 
-def _quota_request(code: str, value: int, region: str) -> str:
+def quota_request(code: str, value: int, region: str) -> str:
     """The AWS CLI command that requests an EC2 quota increase."""
     command = f"aws service-quotas request-service-quota-increase --service-code ec2 --quota-code {code}"
     return f"{command} --desired-value {value}" + (f" --region {region}" if region else "")
@@ -507,10 +506,3 @@ def _is_standard(instance_type: str) -> bool:
 
 def _join(items: Iterable[str]) -> str:
     return ", ".join(items) or "none"
-
-
-# Released names
-standard_vcpus_asked = requested_standard_vcpus
-CREDENTIALS_ADVICE = _request_advice.CREDENTIALS_ADVICE
-unknown_region_problem = _request_advice.unknown_region_problem
-disabled_region_problem = _request_advice.disabled_region_problem

@@ -14,15 +14,26 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group, vm_groups
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import (
-    HOME_REGIONS,
-    Account,
-    AwsCallError,
-    Refusal,
+from ...common.aws_resources import select_security_group, vm_groups
+from ...eks.access_check import create_token, library_problem, query_access
+from ...eks.preflight import (
+    access_problem,
+    access_warning,
+    authentication_problem,
+    is_in_extended_support,
+    version_problem,
+    version_warning,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import user_subnets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_key import (
+from ...eks.versions import select_version
+from ...eks.warnings import endpoint_warning
+from ...vms.inventory import LIVE
+from ..account import Account, AwsCallError
+from ..deployment.kinds import KINDS_BY_NAME, Owner, Resource, Resources, to_resource, to_resources
+from ..deployment.services import with_tags
+from ..iam.permissions import Simulation, permissions_problem, permissions_warning, simulations
+from ..iam.simulator import Simulator
+from . import user_subnets
+from .ebs_key import (
     AWS_MANAGED_KEY,
     LAUNCH_ACTIONS,
     KeyAccess,
@@ -31,22 +42,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_k
     key_state_problem,
     key_warning,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._node_types import node_type_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._spot_checks import (
-    SPOT_ROLE,
-    SPOT_VCPU_QUOTA,
-    kept_instances,
-    kept_warning,
-    role_creation,
-    role_warning,
-    spot_vcpu_problem,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.omitted_settings import (
-    cluster_problems,
-    group_problems,
-    renamed_problem,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
+from .node_types import node_type_problems
+from .omitted_settings import cluster_problems, group_problems, renamed_problem
+from .preflight import (
     ELASTIC_IP_QUOTA,
     SCALING_SETTINGS,
     STANDARD_VCPU_QUOTA,
@@ -54,10 +52,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     Answer,
     Image,
     Tier,
-    _complete_tiers,
     architectures_of,
     choose_images,
     choose_zones,
+    complete_tiers,
     elastic_ip_problem,
     free_plan_problem,
     has_cluster_tag,
@@ -72,40 +70,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     withdrawn_images_warning,
     zones_by_type,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Owner,
-    Resource,
-    Resources,
-    to_resource,
-    to_resources,
+from .spot_checks import (
+    SPOT_ROLE,
+    SPOT_VCPU_QUOTA,
+    kept_instances,
+    kept_warning,
+    role_creation,
+    role_warning,
+    spot_vcpu_problem,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._simulator import Simulator
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
-    Simulation,
-    permissions_problem,
-    permissions_warning,
-    simulations,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import select_version
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import (
-    create_token,
-    library_problem,
-    query_access,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import (
-    _is_in_extended_support,
-    access_problem,
-    access_warning,
-    authentication_problem,
-    version_problem,
-    version_warning,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.inventory import LIVE
-
-__all__ = ["HOME_REGIONS", "Account", "Refusal", "Report", "Wanted", "examine"]
 
 # Canonical's account in each partition
 UBUNTU_OWNERS = {"aws": "099720109477", "aws-cn": "837727238323", "aws-us-gov": "513442679011"}
@@ -360,7 +333,7 @@ def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
     named = _named_images(account, wanted)
     ubuntu = _ubuntu_images(account, wanted, named)
     in_use = {instance.get("image_id", "") for instance in report.resources.get("instances", [])}
-    complete = _complete_tiers(wanted.tiers, report.resources.get("instances", []))
+    complete = complete_tiers(wanted.tiers, report.resources.get("instances", []))
     report.launching = [
         tier.name for tier in wanted.tiers if tier.count and not (tier.managed or tier.name in complete)
     ]
@@ -481,7 +454,7 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
     if found is None or found["version"] != version:
         report.add(version_problem(version, versions, account.region))
     report.warn(version_warning(version, versions))
-    report.eks_extended_support = _is_in_extended_support(version, versions)
+    report.eks_extended_support = is_in_extended_support(version, versions)
     if groups := [tier for tier in wanted.tiers if tier.managed]:
         types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=_types_filter(wanted))
         known = account.client("eks").meta.service_model.shape_for("AMITypes").enum

@@ -8,7 +8,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
+
+from ...common.aws_calls import call
 
 _IN_EFFECT = ("create-in-progress", "create-complete", "update-in-progress", "update-complete")
 _BOTH_WAYS = "allow-bidirectional"

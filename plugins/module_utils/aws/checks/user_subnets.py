@@ -6,14 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
-    EKS_TAG,
-    ZONES_WITHOUT_EKS,
-    Answer,
-    Tier,
-    has_cluster_tag,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import tags_of
+from ..deployment.kinds import tags_of
+from .preflight import EKS_TAG, ZONES_WITHOUT_EKS, Answer, Tier, has_cluster_tag
 
 _SETTING = "lambdafs_subnet_ids"
 # EKS requires 6 free addresses in each subnet, and a Classic Load Balancer 8

@@ -14,21 +14,14 @@ with contextlib.suppress(ImportError):  # AnsibleAWSModule reports the missing l
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import is_boto3_error_code
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner, Resource
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
-    Clients,
-    connect,
-    list_resources,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys import (
-    console_key,
-    known_hosts,
-    known_keys,
-)
+
+from ...common.consistency import once_known
+from ...common.polling import poll
+from ...common.replacement import replace_file
+from ...vms.ssh_host_keys import console_key, known_hosts, known_keys
+from ..deployment.kinds import Owner, Resource
+from ..deployment.listing import connect, list_resources
+from .instance_plan import LIVE_STATES
 
 TAG = "SshHostKey"
 
@@ -86,7 +79,7 @@ def _ended(client: Any, instances: list[str]) -> list[str]:
 def write(module: AnsibleAWSModule, path: Path, text: str) -> None:
     """Replace the file atomically, readable only by its owner."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    put(module, path, text.encode("ascii"))
+    replace_file(path, text.encode("ascii"))
     path.chmod(0o600)
 
 
@@ -136,13 +129,3 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
         "path": str(path),
         "diff": {"before": before, "after": after, "before_header": str(path), "after_header": str(path)},
     }
-
-
-# Released, and kept for code outside the collection
-def tagged_keys(clients: Clients, owner: Owner) -> dict[str, str | None]:
-    """`keys_in_tags` of all VMs of a deployment."""
-    return keys_in_tags(list_resources(clients, ["instances"], owner)["instances"])
-
-
-# Released names
-learn = read_console_keys

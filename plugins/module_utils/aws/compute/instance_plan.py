@@ -10,15 +10,13 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _tiers
+from ...common.tiers import DATA_DEVICE
 
 Instance = Mapping[str, Any]
 Tier = Mapping[str, Any]
 
 LIVE_STATES = frozenset({"pending", "running", "stopping", "stopped"})
 """States of an instance that is running or can be started."""
-
-DATA_DEVICE = _tiers.DATA_DEVICE
 
 
 def quorum(count: int) -> int:
@@ -258,7 +256,3 @@ def _plan_resize(wanted: Mapping[str, Any], instance: Instance, plan: dict[str, 
         return
     plan["resize"].append({"id": instance["id"], "name": wanted["name"], "instance_type": wanted["instance_type"]})
     plan["stale"].append(f"{found}; -e confirm_resize=<cluster name> changes it in place, one VM at a time")
-
-
-# Released names
-shrink_refusal = shrink_risk

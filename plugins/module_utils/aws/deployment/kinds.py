@@ -12,7 +12,8 @@ from typing import Any
 
 from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
+
+from ...eks.nodes import NODE_COMPONENTS
 
 OWNER_SPEC: dict[str, dict[str, Any]] = {
     "cluster_name": {"type": "str", "required": True},

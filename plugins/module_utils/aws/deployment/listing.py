@@ -9,23 +9,14 @@ from threading import Lock
 from types import SimpleNamespace
 from typing import Any
 
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import user_subnet_ids, vm_groups
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Kind,
-    Owner,
-    Resource,
-    Resources,
-    belongs_to,
-    items_of,
-    to_resources,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import LISTERS, is_foreign
+
+from ...common.aws_calls import read_pages, retried
+from ...common.aws_resources import user_subnet_ids, vm_groups
+from .kinds import KINDS_BY_NAME, Kind, Owner, Resource, Resources, belongs_to, items_of, to_resources
+from .services import LISTERS, is_foreign
 
 Clients = Mapping[str, Any]
 THREADS = 8
@@ -46,24 +37,14 @@ def owner_of(module: AnsibleAWSModule) -> Owner:
     return Owner(params["cluster_name"], params["project"], module.region or "", params["eks_cluster_name"])
 
 
-def read_pages(client: Any, operation: str, arguments: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return all pages of a listing, or its only response if the operation is not paginated.
-
-    Raises botocore's ClientError when AWS refuses.
-    """
-    if client.can_paginate(operation):
-        return list(client.get_paginator(operation).paginate(**arguments))
-    return [getattr(client, operation)(**arguments)]
-
-
 def list_items(clients: Clients, kind: Kind, filters: Mapping[str, str]) -> list[dict[str, Any]]:
     """Return the items of one kind that match the filters, in the format of the API.
 
     Raises AnsibleAWSError, which names the kind, when it cannot be listed.
     """
-    listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} with {dict(filters)}")
+    purpose = f"list the {kind.plural} with {dict(filters)}"
     arguments = {kind.filter_parameter: ansible_dict_to_boto3_filter_list(filters)}
-    pages = listing(AWSRetry.jittered_backoff()(read_pages))(clients[kind.service], kind.operation, arguments)
+    pages = retried(read_pages, purpose)(clients[kind.service], kind.operation, arguments)
     return [item for page in pages for item in items_of(page, kind.path)]
 
 
@@ -92,8 +73,8 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
 
 
 def _list_unfiltered(clients: Clients, kind: Kind, owner: Owner) -> list[dict[str, Any]]:
-    listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} of cluster {owner['Cluster']}")
-    return list(listing(AWSRetry.jittered_backoff()(LISTERS[kind.name]))(clients[kind.service], owner))
+    purpose = f"list the {kind.plural} of cluster {owner['Cluster']}"
+    return list(retried(LISTERS[kind.name], purpose)(clients[kind.service], owner))
 
 
 def _list_guardduty(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
@@ -193,7 +174,3 @@ def list_resources(clients: Clients, kinds: Iterable[str], owner: Owner) -> Reso
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
         found = pool.map(lambda name: list_kind(clients, KINDS_BY_NAME[name], owner), names)
         return dict(zip(names, found, strict=True))
-
-
-# Released names
-AskedOnce = CachingClient

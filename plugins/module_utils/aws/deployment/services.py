@@ -10,31 +10,21 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
-from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     ansible_dict_to_boto3_tag_list,
     ansible_dict_to_tag_filter_dict,
     boto3_tag_list_to_ansible_dict,
 )
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    answer_or_none,
-    call,
-    describe_all,
-    list_all,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import each_existing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Owner,
-    items_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import provider_arns
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import describe_entry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import describe_addon
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import describe_cluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import describe_nodegroup
+
+from ...common.aws_calls import answer_or_none, call, describe_all, list_all, retried
+from ...common.consistency import each_existing
+from ...eks.access_entry import describe_entry
+from ...eks.addon import describe_addon
+from ...eks.cluster import describe_cluster
+from ...eks.nodegroup import describe_nodegroup
+from ..iam.oidc_provider import provider_arns
+from .kinds import KINDS_BY_NAME, Owner, items_of
 
 Item = dict[str, Any]
 Describe = Callable[[Any, str, str], "Item | None"]
@@ -218,11 +208,11 @@ def reservations_of(client: Any, subnet_id: str) -> list[dict[str, Any]]:
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
-    handler = AWSErrorHandler.common_error_handler(f"list the CIDR reservations of subnet {subnet_id}")
+    purpose = f"list the CIDR reservations of subnet {subnet_id}"
     found: list[dict[str, Any]] = []
     token: dict[str, str] = {}
-    while True:
-        answer = handler(AWSRetry.jittered_backoff()(client.get_subnet_cidr_reservations))(SubnetId=subnet_id, **token)
+    while True:  # botocore has no paginator for this operation
+        answer = retried(client.get_subnet_cidr_reservations, purpose)(SubnetId=subnet_id, **token)
         found += answer.get("SubnetIpv4CidrReservations", [])
         if not answer.get("NextToken"):
             return found

@@ -10,21 +10,9 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     ansible_dict_to_boto3_tag_list,
     boto3_tag_list_to_ansible_dict,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Call,
-    Item,
-    answer_or_none,
-    call,
-    delete,
-    describe_all,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import (
-    Result,
-    create,
-    tag_changes,
-    wanted_tags,
-)
+
+from ...common.aws_calls import Call, Item, answer_or_none, call, delete, describe_all, without_empty
+from ...common.aws_modules import Result, create, tag_changes, wanted_tags
 
 Params = Mapping[str, Any]
 
@@ -158,7 +146,3 @@ def ensure_provider(client: Any, params: Params, check_mode: bool) -> Result:
         if calls:
             found = find_provider(client, params["url"])
     return Result(bool(calls) or not before, found, before, after)
-
-
-# Released names
-made_provider = created_provider

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import listed
+from .policies import listed
 
 Answer = Mapping[str, Any]
 
@@ -234,9 +234,3 @@ def _denial(principal: str, actions: Iterable[str]) -> str:
         "operator policy; attach the policy that playbooks/iam_policy.yml generates for these settings and create "
         "its permissions boundary, or run as a principal that has the permissions"
     )
-
-
-# Released names
-missing_rights = missing_permissions
-rights_problem = permissions_problem
-rights_warning = permissions_warning

@@ -9,7 +9,8 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import Item, call, code_of, describe_all, read
+
+from ...common.aws_calls import Item, code_of, describe_all, list_all, read
 
 
 def describe_role(client: Any, name: str) -> Item | None:
@@ -48,15 +49,10 @@ def roles_info(client: Any, params: Mapping[str, Any]) -> dict[str, Any]:
 def _policy_arn(client: Any, path_and_name: str) -> str:
     """Return the ARN of a customer managed policy; empty if it does not exist or the caller may not list policies."""
     path, _slash, name = path_and_name.rpartition("/")
-    marker: dict[str, str] = {}
-    while True:
-        try:
-            page = call(client, "list_policies", Scope="Local", PathPrefix=f"{path}/", **marker)
-        except AnsibleAWSError as error:
-            if code_of(error) == "AccessDenied":
-                return ""
-            raise
-        arns = [str(policy["Arn"]) for policy in page["Policies"] if policy["PolicyName"] == name]
-        if arns or not page.get("IsTruncated"):
-            return next(iter(arns), "")
-        marker = {"Marker": page["Marker"]}
+    try:
+        policies = list_all(client, "list_policies", "Policies", Scope="Local", PathPrefix=f"{path}/")
+    except AnsibleAWSError as error:
+        if code_of(error) == "AccessDenied":
+            return ""
+        raise
+    return next((str(policy["Arn"]) for policy in policies if policy["PolicyName"] == name), "")

@@ -11,16 +11,11 @@ from typing import Any
 from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_boto3_tag_list
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
-    Item,
-    call,
-    code_of,
-    delete,
-    without_empty,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, create
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+from ...common.advice import file_advice
+from ...common.aws_calls import Item, code_of, delete, list_all, without_empty
+from ...common.aws_modules import Result, create
+from ...common.polling import poll
 
 Params = Mapping[str, Any]
 
@@ -36,18 +31,9 @@ def certificate_name(prefix: str, body: str) -> str:
 
 def certificates(client: Any, path: str, prefix: str) -> list[Item]:
     """The certificates of this path whose name begins with the prefix, as IAM lists them, by name."""
-    found: list[Item] = []
-    marker: dict[str, str] = {}
-    while True:
-        page = call(client, "list_server_certificates", PathPrefix=path, **marker)
-        found += [
-            item
-            for item in page["ServerCertificateMetadataList"]
-            if item["Path"] == path and item["ServerCertificateName"].startswith(f"{prefix}-")
-        ]
-        if not page.get("IsTruncated"):
-            return sorted(found, key=lambda item: str(item["ServerCertificateName"]))
-        marker = {"Marker": page["Marker"]}
+    listed = list_all(client, "list_server_certificates", "ServerCertificateMetadataList", PathPrefix=path)
+    found = [item for item in listed if item["Path"] == path and item["ServerCertificateName"].startswith(f"{prefix}-")]
+    return sorted(found, key=lambda item: str(item["ServerCertificateName"]))
 
 
 def read_file(path: str) -> str:

@@ -7,12 +7,12 @@ import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_specifications
-from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import reservations_of
+
+from ...common.aws_calls import retried
+from ...common.consistency import once_known
+from ..deployment.services import reservations_of
 
 EXPLICIT = "explicit"
 """The reservation type whose addresses AWS assigns only on explicit request."""
@@ -45,8 +45,8 @@ def reserve(client: Any, one: Address, tags: Mapping[str, str]) -> None:
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
-    handler = AWSErrorHandler.common_error_handler(f"reserve {one['address']} in subnet {one['subnet_id']}")
-    handler(AWSRetry.jittered_backoff()(client.create_subnet_cidr_reservation))(
+    purpose = f"reserve {one['address']} in subnet {one['subnet_id']}"
+    retried(client.create_subnet_cidr_reservation, purpose)(
         SubnetId=one["subnet_id"],
         Cidr=f"{one['address']}/32",
         ReservationType=EXPLICIT,

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible.module_utils.common.dict_transformations import snake_dict_to_camel_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource
+
+from ..deployment.kinds import Resource
 
 ENDING_STATES = frozenset({"DELETING", "deleting", "shutting-down", "Delete in progress"})
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import describe
+from ..deployment.kinds import Resource
+from .plan import describe
 
 
 @dataclass(frozen=True)

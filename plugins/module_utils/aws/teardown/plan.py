@@ -10,11 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Resource,
-    Resources,
-)
+from ..deployment.kinds import KINDS_BY_NAME, Resource, Resources
 
 # The order of deletion: the kinds of resources in each stage. A stage deletes its kinds in parallel
 STAGES: Mapping[str, tuple[str, ...]] = {
@@ -180,7 +176,3 @@ def untagged_addresses(resources: Resources) -> list[str]:
         for gateway, address in used
         if address.get("allocation_id") and address["allocation_id"] not in ours
     ]
-
-
-# Released names
-taken_along = implicit_deletions

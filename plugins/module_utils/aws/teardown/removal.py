@@ -16,15 +16,11 @@ with suppress(ImportError):  # AnsibleAWSModule reports the missing library
 from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
-    KINDS_BY_NAME,
-    Owner,
-    Resource,
-    Resources,
-    belongs_to,
-    to_resource,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
+
+from ...common.polling import poll
+from ...eks.common import health_issues
+from ..deployment.kinds import KINDS_BY_NAME, Owner, Resource, Resources, belongs_to, to_resource
+from ..deployment.listing import (
     THREADS,
     Clients,
     connect,
@@ -33,42 +29,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     list_resources,
     unproven_load_balancers,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._endpoints import (
-    deletion_advice,
-    endpoints_of,
-    release_advice,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY, dependents
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._users import (
-    IDENTITY_KINDS,
-    alive,
-    foreign_users,
-    has_live_service,
-    users,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import (
-    Call,
-    removal_phases,
-    removals,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import (
-    QUERIES,
-    Holder,
-    attached_instance,
-    filter_value,
-    holds,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
-    STAGES,
-    Step,
-    describe,
-    lines_of,
-    plan_removal,
-    summarize,
-    untagged_addresses,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import health_issues
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from .calls import Call, removal_phases, removals
+from .endpoints import deletion_advice, endpoints_of, release_advice
+from .holders import QUERIES, Holder, attached_instance, filter_value, holds
+from .order import NEEDED_BY, dependents
+from .plan import STAGES, Step, describe, lines_of, plan_removal, summarize, untagged_addresses
+from .users import IDENTITY_KINDS, alive, foreign_users, has_live_service, users
 
 BUSY_CODES = frozenset(
     {
@@ -403,10 +369,3 @@ def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
         result["left"] = [item.as_dict() for item in left]
         result["diff"]["after"] = lines_of((item.kind, item.resource) for item in left)
     return result
-
-
-# Released names
-Left = Leftover
-leaves = is_own_security_group
-refused = classify_error
-make_call = call_with_retries

@@ -9,35 +9,16 @@ import time
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import HISTORY_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import (
-    Catalogue,
-    catalogue_query,
-    parse_catalogue,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import drift_lines, same
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HistoryRow
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import (
-    VARIABLES_TABLE,
-    lacks_default,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import SchemaLock, gate
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import (
-    Action,
-    Plan,
-    lock_row,
-    make_plan,
-    preparations,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    LONGEST_PAUSE,
-    Login,
-    SqlError,
-    SqlServer,
-    retry,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import NO_SUCH_TABLE, is_being_restored
+from ..own_tables import HISTORY_TABLE
+from ..sql_connection import LONGEST_PAUSE, Login, SqlError, SqlServer, retry
+from ..tables import NO_SUCH_TABLE, is_being_restored
+from .catalogue import Catalogue, catalogue_query, parse_catalogue
+from .compare import drift_lines, same
+from .flyway import HistoryRow
+from .format_default import VARIABLES_TABLE, lacks_default
+from .lock import SchemaLock, gate
+from .plan import Action, Plan, lock_row, make_plan, preparations
+from .scripts import Scripts
 
 NO_SUCH_DATABASE = 1049
 
@@ -254,7 +235,3 @@ def migrate(login: Login, scripts: Scripts, wanted: Wanted, dry: bool) -> Outcom
         return Outcome(plan, replace(current, prepared=plan.prepared).statements(wanted.database))
     finally:
         server.close()
-
-
-# Released names
-look = current_plan

@@ -9,20 +9,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _own_tables
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import (
-    OWN_TABLES,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HistoryRow, Version
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import (
-    Column,
-    ForeignKey,
-    Index,
-    Shapes,
-    Table,
-    normal_type,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import text
+from ..own_tables import OWN_TABLES
+from ..sql_connection import text
+from .flyway import HistoryRow, Version
+from .shape import Column, ForeignKey, Index, Shapes, Table, normal_type
 
 # One row for each object: its kind, the table, the object's name, and six values
 _CATALOGUE = """
@@ -208,7 +198,3 @@ def _history_row(row: Sequence[Any]) -> HistoryRow:
         None if number is None else int(number),
         bool(int(success)),
     )
-
-
-# Released names
-LOCK_TABLE = _own_tables.LOCK_TABLE

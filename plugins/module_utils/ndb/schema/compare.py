@@ -7,15 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import (
-    PRIMARY,
-    Column,
-    ForeignKey,
-    Index,
-    Shapes,
-    Table,
-    normal_comment,
-)
+from .shape import PRIMARY, Column, ForeignKey, Index, Shapes, Table, normal_comment
 
 
 def _column_text(column: Column) -> str:

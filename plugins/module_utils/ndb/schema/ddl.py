@@ -12,15 +12,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import (
-    PRIMARY,
-    Column,
-    ForeignKey,
-    Index,
-    Shapes,
-    Table,
-    normal_type,
-)
+from .shape import PRIMARY, Column, ForeignKey, Index, Shapes, Table, normal_type
 
 TOKEN = re.compile(
     r"\s+|/\*!\d*|\*/|(?P<quoted>`[^`]+`)|(?P<string>'(?:[^'\\]|''|\\.)*'|\"(?:[^\"\\]|\"\"|\\.)*\")"

@@ -12,7 +12,7 @@ import re
 import zlib
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import HISTORY_TABLE
+from ..own_tables import HISTORY_TABLE
 
 SCRIPT_NAME = re.compile(r"(?P<kind>[VB])(?P<version>\d+(?:[._]\d+)*)__(?P<description>.+)\.sql")
 BASELINE_TEXT = "<< Flyway Baseline >>"

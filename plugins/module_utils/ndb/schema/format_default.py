@@ -9,7 +9,7 @@ statement is sent only while the database holds no file system, or right before 
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Shapes
+from .shape import Shapes
 
 VARIABLES_TABLE = "hdfs_variables"
 # NDB 8.0.27 accepts the change in place, but then keeps it out of its own dictionary, which ClusterJ reads

@@ -7,11 +7,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import defers_default, read_catalogue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import make_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
+from ..sql_connection import Login, SqlServer
+from .apply import defers_default, read_catalogue
+from .catalogue import Catalogue
+from .plan import make_plan
+from .scripts import Scripts
 
 
 @dataclass(frozen=True)

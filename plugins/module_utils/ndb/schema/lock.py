@@ -17,8 +17,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, SqlServer, retry
+from ..own_tables import LOCK_TABLE
+from ..sql_connection import SqlError, SqlServer, retry
 
 # A table that every NDB cluster with an SQL node has, and the key of a row that is never committed
 GATE = (

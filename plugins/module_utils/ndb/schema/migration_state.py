@@ -6,15 +6,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import (
-    drift_lines,
-    same,
-    shape_differences,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HistoryRow, Version
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Migration, Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Shapes
+from .catalogue import Catalogue
+from .compare import drift_lines, same, shape_differences
+from .flyway import HistoryRow, Version
+from .scripts import Migration, Scripts
+from .shape import Shapes
 
 SHOWN = 8
 
@@ -133,8 +129,3 @@ def _unknown(steps: tuple[Migration, ...], found: Shapes) -> UnknownDatabase:
         f"the database has no history and matches no known version; the closest is {nearest.version}, which differs: "
         f"{'; '.join(lines[:SHOWN])}{more}. Fix these differences, or use another database; nothing was changed"
     )
-
-
-# Released names
-Standing = MigrationState
-find_standing = find_migration_state

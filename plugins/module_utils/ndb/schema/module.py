@@ -7,28 +7,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import (
-    Outcome,
-    Refused,
-    Wanted,
-    migrate,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import drift_lines
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.info import SchemaReport, read_report
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import LockLost
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state import UnknownDatabase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import make_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Scripts, read_scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split import ScriptError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
-    PYMYSQL_ERROR,
-    Login,
-    SqlError,
-    login_of,
-    require_database_name,
-    require_pymysql,
-)
+from ..sql_connection import PYMYSQL_ERROR, Login, SqlError, login_of, require_database_name, require_pymysql
+from .apply import Outcome, Refused, Wanted, migrate
+from .catalogue import Catalogue
+from .compare import drift_lines
+from .info import SchemaReport, read_report
+from .lock import LockLost
+from .migration_state import UnknownDatabase
+from .plan import make_plan
+from .scripts import Scripts, read_scripts
+from .split import ScriptError
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

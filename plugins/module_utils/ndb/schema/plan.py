@@ -7,27 +7,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import same, table_differences
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.ddl import Statement
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import (
-    BASELINE_TEXT,
-    HistoryRow,
-    Version,
-    history_statement,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import (
-    ADD_DEFAULT,
-    lacks_default,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state import (
-    MigrationState,
-    find_migration_state,
-    own_shapes,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Migration, Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Table
+from ..own_tables import LOCK_TABLE
+from .catalogue import Catalogue
+from .compare import same, table_differences
+from .ddl import Statement
+from .flyway import BASELINE_TEXT, HistoryRow, Version, history_statement
+from .format_default import ADD_DEFAULT, lacks_default
+from .migration_state import MigrationState, find_migration_state, own_shapes
+from .scripts import Migration, Scripts
+from .shape import Table
 
 
 @dataclass(frozen=True)

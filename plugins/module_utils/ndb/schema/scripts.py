@@ -8,20 +8,11 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import drift_lines, shape_differences
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.ddl import (
-    Statement,
-    UnknownStatement,
-    parse_statement,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import (
-    ScriptName,
-    Version,
-    checksum,
-    parse_script_name,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Shapes, Table
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split import ScriptError, split_statements
+from .compare import drift_lines, shape_differences
+from .ddl import Statement, UnknownStatement, parse_statement
+from .flyway import ScriptName, Version, checksum, parse_script_name
+from .shape import Shapes, Table
+from .split import ScriptError, split_statements
 
 TEMPLATE_FILE = "deployment_tables.sql.template"
 PLACEHOLDER = "${deployment}"

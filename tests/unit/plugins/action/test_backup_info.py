@@ -5,9 +5,9 @@ from __future__ import annotations
 import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.action.backup_info import _inspect
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._writing import plan_backup, seal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.s3 import S3Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.writing import plan_backup, seal
 from moto import mock_aws
 
 

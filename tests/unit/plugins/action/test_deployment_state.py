@@ -11,7 +11,7 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.task import Task
 from ansible.template import Templar
-from ansible_collections.lambdafs.cluster.plugins.action import deployment_state
+from ansible_collections.lambdafs.cluster.plugins.action import _deployment_state as deployment_state
 from moto import mock_aws
 
 

@@ -10,11 +10,9 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.task import Task
 from ansible.template import Templar
-from ansible_collections.lambdafs.cluster.plugins.action import (
-    benchmark_log_info,
-    experiment_info,
-    experiment_report,
-)
+from ansible_collections.lambdafs.cluster.plugins.action import _benchmark_log_info as benchmark_log_info
+from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
+from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.benchmark.test_logs import trial

@@ -14,12 +14,12 @@ PLAYBOOK = """
   any_errors_fatal: true
   tasks:
     - ansible.builtin.raw: "true"
-    - lambdafs.cluster.guard: {name: disks, state: passed}
+    - lambdafs.cluster._guard: {name: disks, state: passed}
 - hosts: localhost
   gather_facts: false
   tasks:
     - name: Require
-      lambdafs.cluster.guard:
+      lambdafs.cluster._guard:
         name: "{{ required | default('disks') }}"
         state: required
         hosts: "{{ groups['nodes'] }}"

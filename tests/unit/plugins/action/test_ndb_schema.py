@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 from ansible.errors import AnsibleActionFail
 from ansible.playbook.task import Task
-from ansible_collections.lambdafs.cluster.plugins.action import ndb_schema, ndb_schema_info
+from ansible_collections.lambdafs.cluster.plugins.action import ndb_schema
 
 from tests.repository import ROOT
 
@@ -34,7 +34,7 @@ def test_the_collections_scripts_are_passed_to_the_module() -> None:
 def test_info_accepts_another_directory(tmp_path: Path) -> None:
     (tmp_path / "V1__a.sql").write_text("SELECT 1;", encoding="utf-8")
     (tmp_path / "README.md").write_text("no script", encoding="utf-8")
-    call = executed(ndb_schema_info, "lambdafs.cluster.ndb_schema_info", {"scripts": str(tmp_path)})
+    call = executed(ndb_schema, "lambdafs.cluster.ndb_schema_info", {"scripts": str(tmp_path)})
     assert call["module_name"] == "lambdafs.cluster.ndb_schema_info"
     assert call["module_args"] == {"files": [{"name": "V1__a.sql", "content": "SELECT 1;"}]}
 

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 
 import pytest
 from ansible.playbook.task import Task
-from ansible_collections.lambdafs.cluster.plugins.action.ndb_start_wait import ActionModule
+from ansible_collections.lambdafs.cluster.plugins.action._ndb_start_wait import ActionModule
 
 
 @pytest.mark.parametrize(
@@ -33,7 +33,7 @@ def test_a_data_node_that_keeps_exiting_is_reported_with_the_cause(prefix, cause
         line = "{1}" if "--output=cat" in arguments["argv"] else "1798888000.0 {0}: {1}"
         return {"stdout": "\n".join(line.format(*entry) for entry in journal)}
 
-    action = {"module": "lambdafs.cluster.ndb_start_wait", "connectstring": "manager", "unit": "ndb-datanode.service"}
+    action = {"module": "lambdafs.cluster._ndb_start_wait", "connectstring": "manager", "unit": "ndb-datanode.service"}
     task = Task.load({"action": action, "async": 0, "check_mode": False})
     plugin = ActionModule(task, Mock(), Mock(), Mock(), Mock(), Mock())
     plugin._execute_module = execute

@@ -1,4 +1,4 @@
-"""playbooks/_scope.yml in real runs: no option of ansible-playbook gets past it."""
+"""playbooks/plays/scope.yml in real runs: no option of ansible-playbook gets past it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.repository import ROOT
 from tests.unit.static_hosts import play, write_inventory
 
 JOB = """
-- ansible.builtin.import_playbook: _scope.yml
+- ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope: {playbook: job, whole: job, parts: [first], hosts: [localhost, nodes]}
 - hosts: localhost:all
@@ -34,8 +34,8 @@ OWN = """
 
 @pytest.fixture(name="inventory")
 def _inventory(tmp_path: Path) -> Path:
-    (tmp_path / "ours").mkdir()
-    shutil.copy(ROOT / "playbooks" / "_scope.yml", tmp_path / "ours")
+    (tmp_path / "ours/plays").mkdir(parents=True)
+    shutil.copy(ROOT / "playbooks/plays/scope.yml", tmp_path / "ours/plays")
     (tmp_path / "ours" / "job.yml").write_text(JOB, encoding="utf-8")
     (tmp_path / "own.yml").write_text(OWN, encoding="utf-8")
     return write_inventory(tmp_path, {"nodes": ["a", "b"]}, unreachable=["a", "b"])

@@ -13,7 +13,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.task import Task
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.action import validate_settings
+from ansible_collections.lambdafs.cluster.plugins.action import _validate_settings as validate_settings
 
 from tests.repository import ROOT
 from tests.ssh_agent import add_key, crowded_agent

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible.release import __version__
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import is_tested_core
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.scope import is_tested_core
 
 from tests.repository import ROOT
 
@@ -26,7 +26,7 @@ OFF = "accelerator is off"
 CONFIG = "[defaults]\ncallbacks_enabled = lambdafs.cluster.accelerator\npipelining = True\n"
 ROLE = """
 - {lambdafs.cluster.patched: {}, register: inside}
-- {ansible.builtin.ping: {data: "{{ 'hällo,own-template' | lambdafs.cluster.as_list | first }}"}, register: answer}
+- {ansible.builtin.ping: {data: "{{ 'hällo,own-template' | lambdafs.cluster._as_list | first }}"}, register: answer}
 - block: [{ansible.builtin.ping: {data: crash}}]
   rescue: [{ansible.builtin.set_fact: {crash: "{{ ansible_failed_result.msg }}"}}]
 - {ansible.builtin.command: {argv: [printenv, GIVEN]}, environment: {GIVEN: "a b"}, register: given}

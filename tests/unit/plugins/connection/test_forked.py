@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.connection import forked
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import is_tested_core
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.scope import is_tested_core
 
 from tests.repository import ROOT
 

@@ -269,17 +269,12 @@ def test_what_is_typed_around_a_value_is_not_dropped(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.usefixtures("account")
-def test_a_root_inventory_of_own_machines_leaves_only_an_existing_deployment_to_aws(monkeypatch, tmp_path):
+def test_a_root_inventory_of_own_machines_keeps_a_command_without_an_inventory_from_aws(monkeypatch, tmp_path):
     shutil.copy(ROOT / "examples/own_machines.yml", tmp_path / "hosts.yml")
     monkeypatch.setattr(
         sys.modules[type(inventory_loader.get("lambdafs.cluster.deployment")).__module__], "COLLECTION", tmp_path
     )
     monkeypatch.setattr(sys, "argv", ["ansible-playbook", "playbooks/backup.yml"])
     monkeypatch.delenv("ANSIBLE_INVENTORY", raising=False)
-    settings = {"lambdafs_state_dir": str(tmp_path)}
-    with pytest.raises(SystemExit, match="for your machines"):
-        read(monkeypatch, FILE, extra=settings)
-    (tmp_path / "deployment.json").touch()
-    assert len(read(monkeypatch, FILE, extra=settings).groups["aws_ec2"].get_hosts()) == sum(VMS.values())
-    with pytest.raises(SystemExit, match="for your machines"):
-        read(monkeypatch, FILE, extra=settings | {"lambdafs_cluster_name": "removed"})
+    with pytest.raises(SystemExit, match="-i inventory/own"):
+        read(monkeypatch, FILE)

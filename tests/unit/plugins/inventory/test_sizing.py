@@ -19,7 +19,7 @@ from tests.unit.static_hosts import play
 OWNER = {"Cluster": "lambdafs", "Project": "LambdaFS"}
 STORED = {"Sizing:deployment": "size=trial", "Sizing:zookeeper": "count=5 instance_type=t3.small"}
 JOB = """
-- ansible.builtin.import_playbook: _scope.yml
+- ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope: {playbook: job}
 - hosts: localhost:all
@@ -76,7 +76,8 @@ def test_a_job_of_awx_keeps_the_sizing_unless_it_is_set(variables, tmp_path, set
     assert not [name for name in listed if name.startswith("lambdafs_")]
     inventory = tmp_path / "hosts.json"
     inventory.write_text(json.dumps({"all": {"hosts": {"server": {}}, "vars": listed | settings}}), encoding="utf-8")
-    shutil.copy(ROOT / "playbooks" / "_scope.yml", tmp_path)
+    (tmp_path / "plays").mkdir()
+    shutil.copy(ROOT / "playbooks/plays/scope.yml", tmp_path / "plays")
     (tmp_path / "job.yml").write_text(JOB, encoding="utf-8")
     code, output = play(tmp_path / "job.yml", inventory, "-e", json.dumps(survey))
     assert (code, f"localhost={expected}" in output, f"server={expected}" in output) == (0, True, True), output

@@ -10,14 +10,14 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import choose, read_catalog
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.request_advice import request_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.catalog import choose, read_catalog
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError, DirectoryStore
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state import _identity
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state import identity
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import ssh_keys
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import copy
 from botocore import exceptions
@@ -81,8 +81,8 @@ def forbidden(name):
 
 
 def test_a_forbidden_record_is_not_to_be_deleted():
-    with forbidden(_identity.IDENTITY_FILE) as file, pytest.raises(_identity.IdentityError) as raised:
-        _identity.read_record(file.parent)
+    with forbidden(identity.IDENTITY_FILE) as file, pytest.raises(identity.IdentityError) as raised:
+        identity.read_record(file.parent)
     assert "permissions" in str(raised.value) and "delete" not in str(raised.value)
 
 

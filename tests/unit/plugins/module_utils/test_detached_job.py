@@ -8,8 +8,8 @@ import threading
 
 import psutil
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import poll_job
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.detached_job import poll_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 pytestmark = pytest.mark.filterwarnings("ignore:This process .* is multi-threaded")
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _file_lock
-from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common import file_lock
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.file_lock import one_at_a_time
 
 MODULE = Mock(fail_json=lambda msg: pytest.fail(msg))
 
 
 def test_a_run_starts_only_after_the_earlier_one(tmp_path, monkeypatch):
-    monkeypatch.setattr(_file_lock, "_TURN_SECONDS", 0)
+    monkeypatch.setattr(file_lock, "_TURN_SECONDS", 0)
     with (
         one_at_a_time(MODULE, str(tmp_path)),
         pytest.raises(pytest.fail.Exception, match="still holds a lock"),

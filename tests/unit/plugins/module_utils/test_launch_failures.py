@@ -5,7 +5,10 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import lasting_failure, launch_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.launch_failures import (
+    lasting_failure,
+    launch_problem,
+)
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 FLEET = "You've reached your quota for maximum Fleet Requests for this account. Launching EC2 instance failed."

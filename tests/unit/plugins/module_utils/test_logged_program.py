@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, run_logged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.logged_program import CannotStart, run_logged
 
 
 def python(code: str) -> list[str]:

@@ -19,7 +19,7 @@ def test_only_secrets_are_masked_in_later_output(tmp_path: Path) -> None:
     config = {"path": f"{tmp_path}/a.properties", "format": "properties", "properties": properties}
     tasks = [
         {"lambdafs.cluster.hadoop_config": config},
-        {"lambdafs.cluster.vm_files": {"files": files}},
+        {"lambdafs.cluster._vm_files": {"files": files}},
         {"ansible.builtin.debug": {"msg": "plain and visible"}},
     ]
     (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "localhost", "tasks": tasks}]), encoding="utf-8")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import time
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 
 
 def test_it_returns_as_soon_as_the_condition_holds() -> None:

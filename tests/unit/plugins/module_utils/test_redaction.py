@@ -8,7 +8,7 @@ import string
 from urllib.parse import quote
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN, Redactor, secret_parts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.redaction import HIDDEN, Redactor, secret_parts
 
 
 def test_a_secret_is_hidden_in_any_encoding_and_at_any_position():

@@ -6,7 +6,7 @@ import json
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.repeated_keys import repeated_key_problems
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, Tier, components
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.tiers import ALL, Tier, components
 
 from tests.repository import ROOT
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils import transient_unit as units
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import transient_unit as units
 
 SINCE = "Sun 2026-11-29 10:00:00 UTC"
 STARTED = f"ExecMainStatus=0\nActiveEnterTimestamp={SINCE}\n"

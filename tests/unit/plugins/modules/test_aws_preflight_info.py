@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Image
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import Report
-from ansible_collections.lambdafs.cluster.plugins.modules import aws_preflight_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _aws_preflight_info as aws_preflight_info
 
 OK = Report(account_id="1", zones=["a", "b"], images={"zookeeper": Image(id="ami-1")})
 WRONG = Report(problems=["one", "two"])

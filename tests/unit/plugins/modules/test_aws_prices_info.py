@@ -17,7 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     instance_query,
     volume_query,
 )
-from ansible_collections.lambdafs.cluster.plugins.modules.aws_prices_info import prices_of
+from ansible_collections.lambdafs.cluster.plugins.modules._aws_prices_info import prices_of
 from werkzeug.serving import make_server
 
 from lab.aws.price_list import PriceList

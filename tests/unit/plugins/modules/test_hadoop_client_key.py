@@ -39,7 +39,7 @@ def test_the_file_is_private_before_it_has_the_key(
     site: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     modes = []
-    monkeypatch.setattr(hadoop_config, "put", lambda *_: modes.append(site.stat().st_mode & 0o777))
+    monkeypatch.setattr(hadoop_config, "replace_file", lambda *_: modes.append(site.stat().st_mode & 0o777))
     run(_hadoop_client_key, capsys, key=KEY)
     assert modes == [0o600]
 

@@ -10,7 +10,8 @@ from xml.etree import ElementTree
 
 import pytest
 from ansible.module_utils import basic
-from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config, hadoop_config_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _hadoop_config_info as hadoop_config_info
+from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config
 
 from tests.unit.plugins.modules import running
 

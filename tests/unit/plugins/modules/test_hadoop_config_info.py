@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _hadoop_config_info as hadoop_config_info
 
 from tests.unit.plugins.modules.running import run
 

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from urllib.request import install_opener
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import _proxy
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import proxy as proxy_module
 from ansible_collections.lambdafs.cluster.plugins.modules import _apt_packages, _download
 
 from tests.unit.plugins.modules.running import run
@@ -42,7 +42,7 @@ def host(tmp_path, monkeypatch):
     places |= dict.fromkeys(("Etc::Parts", "Etc::SourceParts", "Etc::PreferencesParts"), "none")
     config = "".join(f'Dir::{key} "{tmp_path}/{path}";\n' for key, path in places.items())
     deb = f"Filename: file\nSize: 7\nSHA256: {DIGEST}\n\n"
-    monkeypatch.setattr(_proxy, "ENVIRONMENT_FILE", tmp_path / "environment")
+    monkeypatch.setattr(proxy_module, "ENVIRONMENT_FILE", tmp_path / "environment")
     environment = {"PATH": os.defpath, "APT_CONFIG": f"{tmp_path}/config", "DPKG_ADMINDIR": f"{tmp_path}/dpkg"}
     with (
         socket.socket() as closed,
@@ -116,7 +116,7 @@ def test_a_proxy_that_is_only_for_apt_does_not_stop_a_download(host, capsys):
 def test_apts_proxy_is_tried_first(host, tmp_path, options, proxies):
     (tmp_path / "environment").write_text("https_proxy=env\n# https_proxy=former\n")
     dump = "".join(f'Acquire::{key} "{value}";\n' for key, value in options.items())
-    routes = _proxy.routes_to(
+    routes = proxy_module.routes_to(
         "https://mirror/key", lambda command: dump if "dump" in command else "Using proxy 'found'"
     )
     assert [route["https_proxy"] for route in routes] == proxies

@@ -6,7 +6,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_cluster_info, ndb_config, ndb_node_groups
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config as ndb_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_node_groups as ndb_node_groups
+from ansible_collections.lambdafs.cluster.plugins.modules import ndb_cluster_info
 
 from tests.ndb.modules import run_module
 

@@ -7,7 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_schema, ndb_schema_info, ndb_sql_probe
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_sql_probe as ndb_sql_probe
+from ansible_collections.lambdafs.cluster.plugins.modules import ndb_schema, ndb_schema_info
 
 from tests.unit.plugins.module_utils.ndb.schema.cases import files
 from tests.unit.plugins.modules.running import run

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.modules import openwhisk_images_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _openwhisk_images_info as openwhisk_images_info
 
 from tests.container_registry import FORM, Registry, serving
 

@@ -10,12 +10,9 @@ import pytest
 from ansible.module_utils import basic
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import parse_members
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import differences
-from ansible_collections.lambdafs.cluster.plugins.modules import (
-    zookeeper_config,
-    zookeeper_ensemble,
-    zookeeper_info,
-    zookeeper_server_info,
-)
+from ansible_collections.lambdafs.cluster.plugins.modules import _zookeeper_config as zookeeper_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _zookeeper_server_info as zookeeper_server_info
+from ansible_collections.lambdafs.cluster.plugins.modules import zookeeper_ensemble, zookeeper_info
 
 from tests.unit.plugins.modules.running import run
 

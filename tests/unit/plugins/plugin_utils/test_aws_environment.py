@@ -4,7 +4,7 @@ import os
 import pwd
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import default_region
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_environment import default_region
 
 from tests.unit.roles.role_templates import Roles
 

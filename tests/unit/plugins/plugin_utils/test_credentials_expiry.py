@@ -5,7 +5,7 @@ import os
 from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._credentials_expiry import expiry_warning
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.credentials_expiry import expiry_warning
 from botocore.utils import SSOTokenLoader
 
 HOUR = 3600

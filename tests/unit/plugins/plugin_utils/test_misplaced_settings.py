@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -15,7 +14,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible.template import Templar
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils import misplaced_settings as misplaced
 
-from tests.repository import PLAYBOOK_FILES, ROOT
+from tests.repository import ROOT
 
 FILE = ROOT / "inventory" / "lambdafs.aws_ec2.yml"
 NAME = "lambdafs_cluster_name: prod"
@@ -30,7 +29,6 @@ VAULT = VaultLib().encrypt("lambdafs_ndb_password: encrypted", VaultSecret(b"pas
         ("inventory/host_vars/localhost.yml", "lambdafs_eks: false", "sets lambdafs_eks for localhost only"),
         ("inventory/group_vars/zookeeper.yml", "lambdafs_zookeeper_count: 5", "for zookeeper only"),
         ("inventory/group_vars/zookeeper.yml", "{zookeeper_heap_mb: 512, lambdafs_ssh_user: admin}", ""),
-        ("playbooks/group_vars/all.yml", "lambdafs_eks: false", ""),
         ("group_vars/web.yml", "{port: 80, stop_timeout: 5}", ""),
         ("group_vars/all.yml", "lambdafs_eks: false", ""),
     ],
@@ -160,10 +158,6 @@ def test_the_documented_files_are_accepted(checkout, inventory):
             {"group_vars/zookeeper/own.yml": "zookeeper_heap_mb: 1", "inventory/group_vars/zookeeper.yml": ""},
             "merge it into {}/inventory/group_vars/zookeeper.yml",
         ),
-        (
-            {"playbooks/group_vars/all.yml": NAME, "playbooks/group_vars/all/vault.yml": VAULT},
-            "move it into {}/playbooks/group_vars/all/",
-        ),
     ],
 )
 def test_the_advice_leads_to_a_file_that_is_read_and_hides_none(checkout, files, advice):
@@ -225,8 +219,24 @@ def test_a_file_that_is_passed_as_advised_is_accepted(monkeypatch, tmp_path):
     assert check(FILE) == ([], [])
 
 
-def test_every_play_has_one_playbook_directory() -> None:
-    """Ansible reads group_vars beside the file of each play, and sets playbook_dir to its directory."""
-    for path in PLAYBOOK_FILES:
-        imported = re.findall(r"import_playbook: (.*)", path.read_text(encoding="utf-8"))
-        assert [name for name in imported if "/" in name] == [], path
+def test_settings_beside_the_playbooks_are_rejected(checkout):
+    save(checkout, {"playbooks/group_vars/all.yml": NAME})
+    (problem,), _warnings = check(checkout / "inventory")
+    assert str(checkout / "playbooks/group_vars/all.yml") in problem
+
+
+@pytest.mark.parametrize(
+    ("variables", "named"),
+    [
+        ({"lambdafs_state_dir": "{{ playbook_dir }}/../state"}, ["lambdafs_state_dir"]),
+        ({"ansible_ssh_private_key_file": "{{ playbook_dir }}/key"}, ["ansible_ssh_private_key_file"]),
+        ({"web_root": "{{ playbook_dir }}/www", "lambdafs_state_dir": "/home/playbook_dir"}, []),
+        ({"backup_location": "backups"}, ["backup_location"]),
+        ({"backup_location": "playbooks/backups", "deployment_metrics_dir": "new"}, []),
+        ({"backup_location": "s3://backups", "deployment_metrics_dir": None}, []),
+    ],
+)
+def test_a_path_that_starts_at_the_playbooks_is_rejected(checkout, monkeypatch, variables, named):
+    (checkout / "playbooks/backups").mkdir(parents=True)
+    monkeypatch.chdir(checkout)
+    assert [text.split()[0] for text in misplaced.paths_from_the_playbooks(variables)] == named

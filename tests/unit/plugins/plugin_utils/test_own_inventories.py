@@ -6,10 +6,8 @@ import re
 import shutil
 
 import pytest
-from ansible.parsing.dataloader import DataLoader
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import (
-    may_default_to_aws,
-    shared_settings,
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.own_inventories import (
+    root_inventory_problem,
     unchosen_inventory_problem,
 )
 
@@ -27,7 +25,7 @@ def root(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("file", "option"), [("inventory/own/hosts.yml", "-i inventory/own "), ("hosts.yml", "-i hosts.yml ")]
+    ("file", "option"), [("inventory/own/hosts.yml", "-i inventory/own "), ("hosts.yml", "-i inventory/own")]
 )
 def test_a_run_that_names_no_inventory_is_rejected(root, file, option):
     assert unchosen_inventory_problem(root, AWS, ["site.yml"], {}) == ""
@@ -49,40 +47,11 @@ def test_the_manuals_export_from_the_amis_runs_beside_own_machines(root):
     assert [unchosen_inventory_problem(root, AWS, command.split(), {}) for command in commands] == [""] * 3
 
 
-@pytest.mark.parametrize(
-    ("file", "records", "arguments", "expected"),
-    [
-        ("hosts.yml", ["deployment.json"], ["playbooks/backup.yml"], True),
-        ("hosts.yml", ["deployment.json"], ["playbooks/teardown.yml", "-econfirm_teardown=lambdafs"], False),
-        ("hosts.yml", ["deployment.json", "hosts.json"], ["site.yml"], False),
-        ("hosts.yml", [], ["site.yml"], False),
-        ("inventory/own/hosts.yml", ["deployment.json"], ["playbooks/backup.yml"], False),
-    ],
-)
-def test_the_commands_of_0_6_0_still_reach_an_existing_deployment_on_aws(root, file, records, arguments, expected):
-    shutil.copy(ROOT / "examples/own_machines.yml", root / file)
-    (root / "state").mkdir()
-    for name in records:
-        (root / "state" / name).touch()
-    assert may_default_to_aws(root, root / "state", arguments) is expected
-
-
-def counts(root, source, is_own, is_deployed=False):
-    problems, warnings = shared_settings(DataLoader(), root, [str(root / source)], is_own, is_deployed)
-    assert [text for text in problems + warnings if "inventory/own" not in text or "remove" in text] == []
-    return len(problems), len(warnings)
-
-
-@pytest.mark.parametrize(
-    ("setting", "own"),
-    [("lambdafs_stop_after: 8h", (1, 0)), ("lambdafs_software: ~/aws", (1, 0)), ("zookeeper_heap_mb: 512", (0, 1))],
-)
-def test_an_inventory_in_the_root_shares_no_setting_silently(root, setting, own):
-    shutil.copy(ROOT / "examples/own_machines.yml", root / "hosts.yml")
-    assert counts(root, "hosts.yml", True) == counts(root, AWS, False) == (0, 0)
-    (root / "group_vars/all/settings.yml").write_text(setting, encoding="utf-8")
-    assert (counts(root, "hosts.yml", True), counts(root, AWS, False)) == (own, (1, 0))
-    existing = (1, 0) if "stop_after" in setting else (0, 1)
-    assert (counts(root, "hosts.yml", True, True), counts(root, AWS, False, True)) == (existing, (0, 1))
+def test_an_inventory_in_the_root_is_rejected_until_it_is_moved(root):
+    shutil.copy(ROOT / "examples/own_machines.yml", root / "mine.yml")
+    assert root_inventory_problem(root, [AWS]) == ""
+    assert "mine.yml" in root_inventory_problem(root, ["mine.yml"])
+    (root / "mine.yml").rename(root / "hosts.yml")
+    assert "hosts.yml" in root_inventory_problem(root, [AWS])
     (root / "hosts.yml").rename(root / "inventory/own/hosts.yml")
-    assert counts(root, "inventory/own", True) == counts(root, AWS, False) == (0, 0)
+    assert root_inventory_problem(root, ["inventory/own"]) == ""

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import (
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.scope import (
     Declaration,
     Run,
     is_imported,

@@ -5,13 +5,13 @@ import json
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.secret_parts import (
     SECRET_VALUES,
     Secret,
     with_references,
 )
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import with_hidden
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing, secrets_in
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.redacting_action import with_hidden
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.secret_values import for_sharing, secrets_in
 
 
 @pytest.fixture

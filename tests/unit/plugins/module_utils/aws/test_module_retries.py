@@ -5,7 +5,7 @@ from __future__ import annotations
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _module_retries as retries
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import module_retries as retries
 
 TAGS = {"Cluster": "ours", "Project": "LambdaFS", "Name": "new"}
 NEW = {"id": "id-1", "tags": TAGS}

@@ -9,7 +9,6 @@ from typing import Any
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     OTHER_QUERIES,
     instance_query,
@@ -20,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     shipped_prices,
     volume_query,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.merging import merged
 from botocore.exceptions import ClientError
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st

@@ -8,8 +8,8 @@ from types import SimpleNamespace
 import boto3
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _consistency
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import single_creation
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common import consistency
 from ansible_collections.lambdafs.cluster.plugins.modules import _ec2_create
 from botocore.config import Config
 from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_backend_app
@@ -89,7 +89,7 @@ def test_a_refusal_is_reported_at_once(api, allocate):
 
 
 def test_a_vpc_gets_no_second_gateway(api, capsys, monkeypatch):
-    for module in (single_creation, _consistency):
+    for module in (single_creation, consistency):
         monkeypatch.setattr(module, "RETRY_INTERVAL", 0.01)
     vpc = api.ec2.create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
     given = {"type": "internet-gateway", "tags": TAGS, "vpc_id": vpc, **api.options}

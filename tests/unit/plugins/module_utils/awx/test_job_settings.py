@@ -2,12 +2,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.job_settings import (
     OF_A_JOB,
     job_settings,
     names_for_jobs,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import has_secret, marked
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.secret_parts import has_secret, marked
 
 from tests.unit.roles.test_settings_as_typed import LOCAL_PATHS, OPTIONS
 

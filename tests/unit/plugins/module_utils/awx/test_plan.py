@@ -4,10 +4,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._credentials import Credentials
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._existing import Existing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import JobSettings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._plan import awx_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.credentials import Credentials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.existing import Existing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.job_settings import JobSettings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.plan import awx_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import KeyFile
 
 OURS = {"id": 1, "name": "ours"}

@@ -4,7 +4,7 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx.repository import (
     pushed_settings_problems,
     record_of,
 )

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup import _retention
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import dispensable, suspects
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup import retention
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.retention import dispensable, suspects
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -28,6 +28,6 @@ def test_the_newest_backup_is_judged_the_same_afterwards(nights):
 def test_the_last_backup_with_the_data_stays_and_the_others_are_not_tried_one_by_one(monkeypatch):
     backups = nightly(*[1000] * 100, *[1] * 100)
     calls = []
-    monkeypatch.setattr(_retention, "suspects", lambda *given: calls.append(given) or suspects(*given))
+    monkeypatch.setattr(retention, "suspects", lambda *given: calls.append(given) or suspects(*given))
     assert dispensable(backups, backups[:-1], backups[-1]) == backups[:99] + backups[100:-1]
     assert len(calls) < 20

@@ -6,16 +6,16 @@ import time
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.catalog import (
     choose,
     describe,
     describe_newest,
     shares,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import collapses, expired, rotated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._writing import plan_backup
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.manifest import Backup
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.retention import collapses, expired, rotated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.writing import plan_backup
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._secrets import require_secrets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.manifest import Backup
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.secrets import require_secrets
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError
 
 from tests.unit.roles.role_templates import Roles
 

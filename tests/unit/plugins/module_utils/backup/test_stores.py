@@ -10,21 +10,21 @@ from unittest.mock import Mock
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.catalog import (
     choose,
     damage_warnings,
     describe,
     read_catalog,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.manifest import (
     format_sums,
     parse,
     parse_sums,
     verify,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._writing import plan_backup, prune, seal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.s3 import S3Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError, DirectoryStore
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.writing import plan_backup, prune, seal
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from moto import mock_aws

@@ -6,9 +6,9 @@ from time import time
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import PROGRAM, cpu_use_in
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._pod_cpu import cpu_times
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.cpu_sampler import PROGRAM, cpu_use_in
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.cpu_use import cpu_facts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.pod_cpu import cpu_times
 
 # Three trials of 0.5 s
 TRIALS = [[start, start + 0.5] for start in (10.75, 16.25, 21.75)]

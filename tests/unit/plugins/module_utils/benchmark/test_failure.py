@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import benchmark_failure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.failure import benchmark_failure
 
 FATAL = 'Exception in thread "main" java.lang.OutOfMemoryError: Java heap space'
 

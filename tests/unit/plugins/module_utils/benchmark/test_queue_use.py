@@ -1,10 +1,10 @@
 """The queue's counters in the outcome of a run. test_queue_proxies.py checks them against HAProxy."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import queue_outcome
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import COUNTERS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue_counters import queue_counters
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.queue_use import queue_outcome
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.haproxy import COUNTERS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.queue_counters import queue_counters
 
 from tests.unit.kubernetes_api import kubernetes_api
 

@@ -6,7 +6,7 @@ import shutil
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.results_dir import results_dir_problem
 
 
 def test_a_directory_that_can_be_created_passes_and_is_not_created(tmp_path):

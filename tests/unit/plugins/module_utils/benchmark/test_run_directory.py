@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._run_directory import RUN_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.run_directory import RUN_DIR
 from ansible_collections.lambdafs.cluster.plugins.modules import _benchmark_cleanup
 
 from tests.repository import ROOT

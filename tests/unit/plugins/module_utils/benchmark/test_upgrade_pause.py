@@ -10,8 +10,8 @@ import psutil
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark import upgrade_pause
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.upgrade_pause import pause_upgrades
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.transient_unit import UnitError
 
 
 @pytest.fixture

@@ -2,9 +2,9 @@
 
 import json
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._definition import definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import role_policy
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.definition import definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.policies import role_policy
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.target import Target
 
 from lab.aws.moto_fixes.eks_roles import listed
 

@@ -1,7 +1,7 @@
 """lambdafs_stop_after as people type it."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.duration import (
     LONGEST,
     NEVER,
     SHORTEST,

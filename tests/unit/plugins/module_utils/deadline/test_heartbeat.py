@@ -1,6 +1,6 @@
 """The heartbeat outlasts failures, and ends with its run."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._heartbeat import keep_moving
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.heartbeat import keep_moving
 
 
 def test_it_warns_once_for_each_series_of_failures():

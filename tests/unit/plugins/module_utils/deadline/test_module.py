@@ -4,9 +4,9 @@ from types import SimpleNamespace
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._module import _move
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer import running_timers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.module import _move
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.target import Target
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.timer import running_timers
 from moto import mock_aws
 from moto.stepfunctions import responses
 from moto.stepfunctions.models import stepfunctions_backends

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies, role_policy
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.policies import deadline_policies, role_policy
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.target import Target
 
 from lab.aws.policy import Permission, allows, request_tags, resource_tags
 

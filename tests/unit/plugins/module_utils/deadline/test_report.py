@@ -3,8 +3,8 @@
 from datetime import datetime, timedelta
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._report import report
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer import Timer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.report import report
+from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline.timer import Timer
 
 NOW = datetime.fromisoformat("2026-01-01T12:00:00+02:00")
 

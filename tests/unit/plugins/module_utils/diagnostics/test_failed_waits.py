@@ -3,8 +3,8 @@
 import random
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import quote_journal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._suspects import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.journal import quote_journal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.suspects import (
     ndb_suspects,
     zookeeper_suspects,
 )

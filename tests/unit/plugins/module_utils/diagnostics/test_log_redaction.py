@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import tracemalloc
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN, Redactor
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.redaction import HIDDEN, Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics import log_redaction
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.log_redaction import redact_log
 

@@ -5,9 +5,9 @@ import random
 import shutil
 import subprocess
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._namenode_logs import cri_lines
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_removal import _SCRIPT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.namenode_logs import cri_lines
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.log_removal import _SCRIPT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 from tests.repository import ROOT

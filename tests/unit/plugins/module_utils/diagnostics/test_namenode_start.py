@@ -7,7 +7,7 @@ import random
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.evidence import Evidence
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.namenode_start import (
     failed_start,
     start_problem,

@@ -5,9 +5,9 @@ import random
 import threading
 from time import monotonic
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import bundle_files, state_secrets
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import TRUNCATED, Evidence, fit
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._vm import find_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.bundle import bundle_files, state_secrets
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.evidence import TRUNCATED, Evidence, fit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.vm import find_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 

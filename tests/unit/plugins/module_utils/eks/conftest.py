@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils import _aws_modules
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common import aws_modules
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import common
 
 
@@ -11,4 +11,4 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import common
 def impatience(monkeypatch: pytest.MonkeyPatch) -> None:
     """The fake of AWS responds immediately."""
     monkeypatch.setattr(common, "POLL_INTERVAL", 0.01)
-    monkeypatch.setattr(_aws_modules, "ROLE_INTERVAL", 0.01)
+    monkeypatch.setattr(aws_modules, "ROLE_INTERVAL", 0.01)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon_health import (
     only_lacks_pods,
     pod_obstacles,
     workload_problem,

@@ -1,13 +1,13 @@
 """The plans that the aws_eks role reads."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster_plan import (
     eks_cluster_plan,
     node_group_subnets,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._ingress_plan import eks_ingress_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.ingress_plan import eks_ingress_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.stop_plan import node_stop_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.storage_class_plan import storage_class_plan
 
 WANTED = {
     "name": "eks",

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import _readiness
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import readiness
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import GROUP_LABEL
 
 from tests.unit.kubernetes_api import kubernetes_api
@@ -20,7 +20,7 @@ NO_ACTIVITY = ("describe_scaling_activities", None, {"Activities": []})
 
 @pytest.fixture
 def api(tmp_path, monkeypatch):
-    monkeypatch.setattr(_readiness, "_INTERVAL", 0.01)
+    monkeypatch.setattr(readiness, "_INTERVAL", 0.01)
     with kubernetes_api(tmp_path) as server:
         server.objects[NODES] = {"items": [node("True")]}
         yield server
@@ -63,7 +63,7 @@ def problem(api, eks, scaling=(), addons=(), timeout=60):
             params=params | {"kubeconfig": str(api.kubeconfig)}, check_mode=False, client=clients.get
         )
         try:
-            _readiness.await_readiness(task)
+            readiness.await_readiness(task)
         except AnsibleAWSError as error:
             return str(error)
     return ""
@@ -115,7 +115,7 @@ def test_a_degraded_addon_that_has_its_pods_is_not_awaited(api):
     ],
 )
 def test_an_addon_is_not_awaited_beyond_a_lasting_cause(api, monkeypatch, state, reason, expected):
-    monkeypatch.setattr(_readiness, "_OBSTACLE_SECONDS", 0)
+    monkeypatch.setattr(readiness, "_OBSTACLE_SECONDS", 0)
     coredns(api, 0, [{"status": {"conditions": [{"reason": reason, "message": "Too many pods"}]}}])
     assert expected in problem(api, [group(), addon(*state)], addons=["coredns"])
 
@@ -126,6 +126,6 @@ def test_an_obstacle_that_passes_does_not_end_the_wait(api):
 
 
 def test_an_api_that_keeps_failing_ends_the_wait(api, monkeypatch):
-    monkeypatch.setattr(_readiness, "_OUTAGE_SECONDS", 0)
+    monkeypatch.setattr(readiness, "_OUTAGE_SECONDS", 0)
     api.tokens.clear()
     assert "401" in problem(api, [group()])

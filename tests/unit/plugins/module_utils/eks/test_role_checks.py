@@ -1,8 +1,8 @@
 """The decisions of the role aws_eks about IAM roles and node groups."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import node_group_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster_plan import node_group_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.role_checks import (
     eks_role_binding_problems,
     eks_role_ownership_problems,
 )

@@ -8,7 +8,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import preflight
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import eks_cluster_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster_plan import eks_cluster_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import cost_lines
 from moto import mock_aws
 

@@ -3,9 +3,9 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import version_warning
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import eks_lines
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.warnings import endpoint_warning, support_warning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import eks_cluster_part, text_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import eks_cluster_report
 
 END = datetime(2027, 3, 27, tzinfo=UTC)
@@ -36,6 +36,6 @@ def test_preflight_and_status_give_the_same_warnings(is_public: bool) -> None:
         "end_of_standard_support": end.isoformat(),
         "resources_vpc_config": {"endpoint_public_access": is_public, "public_access_cidrs": ["0.0.0.0/0"]},
     }
-    page = "\n".join(eks_lines(eks_cluster_report(cluster, {})))
+    page = "\n".join(text_of(eks_cluster_part(eks_cluster_report(cluster, {}))))
     assert f"warning: {version_warning('1.35', versions)}" in page
     assert ("open to the internet" in page) is is_public

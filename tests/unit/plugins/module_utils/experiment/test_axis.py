@@ -11,8 +11,7 @@ import tracemalloc
 from operator import itemgetter
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import DEPLOYMENT_AXES, deployment_axis
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.axis import DEPLOYMENT_AXES, deployment_axis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError, read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import (
@@ -20,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan i
     estimate,
     plan_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import key_of, read_results
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import hadoop_properties

@@ -6,8 +6,8 @@ import base64
 import json
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.build_parts import build_parts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of

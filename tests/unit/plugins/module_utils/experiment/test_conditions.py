@@ -6,18 +6,18 @@ import json
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.manifest import benchmark_manifest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.capacity import (
     INODE_BYTES,
     memory_verdict,
     peak_inodes,
     peak_instances,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of, images_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.namenode_prices import (
     namenode_price,
     vm_size,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of, images_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload_figure import workload_images

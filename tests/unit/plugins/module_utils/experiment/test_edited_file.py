@@ -6,7 +6,8 @@ import json
 import shutil
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.action import experiment_info, experiment_report
+from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
+from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 

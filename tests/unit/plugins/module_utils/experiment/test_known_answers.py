@@ -9,12 +9,12 @@ from unittest.mock import patch
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import figure
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import condition_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import LATENCY
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.captions import condition_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import SEED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.paper import LATENCY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 

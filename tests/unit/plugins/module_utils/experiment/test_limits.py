@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import LIMIT, TOTAL_LIMIT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.axis import LIMIT, TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload_figure import workload_images
 

@@ -23,8 +23,8 @@ from {package}.benchmark.plan import _SCALING, _THROUGHPUT, _write, BENCHMARKS, 
 
 BENCHMARKS.update({{{row}}})
 
-from {package}.experiment._capacity import peak_inodes
-from {package}.experiment._report_files import draw_report
+from {package}.experiment.capacity import peak_inodes
+from {package}.experiment.report_files import draw_report
 from {package}.experiment.plan import plan_of
 from tests.unit.stored_experiments import measure, without_figures
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import condition_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import PAPER_MIX, mix_name
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.captions import condition_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.paper import paper_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.setup import PAPER_MIX, mix_name
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.experiment.test_report import measured

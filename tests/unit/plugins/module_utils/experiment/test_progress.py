@@ -3,12 +3,12 @@
 import re
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import lost_namenode_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._lost_vms import compare_vms
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._progress import cost_so_far, progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.completeness import lost_namenode_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import RESTARTS, read_experiment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.lost_vms import compare_vms
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.progress import cost_so_far, progress
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import key_of, read_results
 
 from tests.repository import ROOT

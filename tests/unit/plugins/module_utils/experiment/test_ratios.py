@@ -9,12 +9,12 @@ import random
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _ratios
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import LATENCY, THROUGHPUT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratios import ratio_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import INVOKER_VCPUS, THREADS, Setup
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import ratios
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.paper import LATENCY, THROUGHPUT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratios import ratio_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.setup import INVOKER_VCPUS, THREADS, Setup
 
 from tests.unit.plugins.module_utils.experiment.test_paper import included
 from tests.unit.plugins.module_utils.experiment.test_report import earlier, measured
@@ -86,7 +86,7 @@ def test_a_tier_without_samples_in_one_run_allows_no_verdict():
 
 
 def test_without_scipy_the_ratios_remain(monkeypatch):
-    monkeypatch.setattr(_ratios, "HAS_SCIPY", False)
+    monkeypatch.setattr(ratios, "HAS_SCIPY", False)
     rows = runs(100, 400) + runs(100, 100, system="hopsfs")
     assert [(line["ratio"], line["ci_low"]) for line in table(rows)] == [("2", "")]
     assert "requirements-figures.txt" in ratio_tables(rows)["txt"]

@@ -1,12 +1,12 @@
 """What the role experiment checks, announces and applies for a plan."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.axis import (
     TOTAL_LIMIT,
     axis_problem,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import experiment_group_sizes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import experiment_forecast
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.capacity import experiment_group_sizes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.forecast import experiment_forecast
 
 
 @pytest.mark.parametrize(

@@ -9,10 +9,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.action import _experiment_summaries, experiment_info
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _ratios, results, summary
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._progress import progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._report_files import draw_report
+from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
+from ansible_collections.lambdafs.cluster.plugins.action import _experiment_summaries
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import ratios, results, summary
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
     read_definition,
     stored_rows,
@@ -21,7 +20,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.direct
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.progress import progress
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report_files import draw_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import workload_runs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload_figure import workload_images
 from hypothesis import given, seed, settings
@@ -209,7 +210,7 @@ def test_a_log_of_another_run_is_not_used(earlier):
 def test_other_prices_and_a_drawing_without_scipy_keep_the_previous_numbers(earlier, monkeypatch):
     before = cells(earlier)
     draw_report([earlier], earlier, PRICES | {"eks_cluster": 7, "instances": {"m5.large": 9}}).write()
-    monkeypatch.setattr(_ratios, "HAS_SCIPY", False)
+    monkeypatch.setattr(ratios, "HAS_SCIPY", False)
     for _again in range(2):
         draw_report([earlier], earlier).write()
     assert cells(earlier / "earlier/1") == before != cells(earlier / "earlier/2")

@@ -5,14 +5,14 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import stored_tuning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tuning import (
     CONCURRENCY,
     LIMIT,
     deployment_tuning,
     tuning_label,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import stored_tuning
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 
 def label(platform, axis="", concurrency=None, room=40, **variables):

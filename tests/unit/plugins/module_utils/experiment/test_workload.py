@@ -11,10 +11,10 @@ from itertools import accumulate
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.rate_limiter import load_of_vm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import (
     WorkloadRun,
-    throughput_of,
     workload_runs,
     workload_tables,
 )
@@ -57,6 +57,10 @@ def workload(folder: Path, copies: int = 1, **outcome: object) -> Path:
 
 def read(folder: Path) -> list[WorkloadRun]:
     return workload_runs(report_of([folder], PRICES)[0])
+
+
+def throughput_of(lines):
+    return [second.completed for second in load_of_vm(lines)]
 
 
 def test_throughput_is_read_from_logback_lines_without_a_date() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.configuration_files import (
     hadoop_drift,
     hadoop_files,
 )

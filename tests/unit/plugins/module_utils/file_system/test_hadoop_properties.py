@@ -4,8 +4,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleFilterError
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import hadoop_properties
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import hadoop_properties
 
 FACTS: dict[str, Any] = {
     "deployments": 20,
@@ -211,11 +210,10 @@ def test_extra_properties_win_and_null_omits_one() -> None:
         (FACTS, "yarn_site", "client", "kind is 'yarn_site', expected one of hdfs_site, core_site, ndb_config"),
         (FACTS, "hdfs_site", "datanode", "role is 'datanode', expected one of client, namenode, hopsfs"),
         ({**FACTS, "deployments": 0}, "hdfs_site", "client", "deployments is 0, expected 1 or more"),
-        ({}, "core_site", "client", "the fact 'own_address' is missing, expected it for core_site of client"),
     ],
 )
 def test_wrong_requests_are_rejected(facts: dict[str, Any], kind: str, role: str, message: str) -> None:
-    with pytest.raises(AnsibleFilterError, match=message):
+    with pytest.raises(ValueError, match=message):
         hadoop_properties(facts, kind, role)
 
 

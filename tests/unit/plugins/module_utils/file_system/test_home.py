@@ -10,15 +10,15 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home_ssh import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.home_ssh import (
     authorization_edits,
     login_edits,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.leftovers import (
     home_leftovers,
     host_leftovers,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.edits import apply
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -189,5 +189,5 @@ def test_root_leaves_authorized_keys_to_the_user(home, exists):
 
 
 def test_no_task_becomes_the_login_user_by_a_keyword_that_the_inventory_overrides():
-    files = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/*.yml")]
+    files = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
     assert [file for file in files if re.search(r" become_user: (?!root)", file.read_text(encoding="utf-8"))] == []

@@ -4,13 +4,13 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.logged_program import CannotStart, Ran
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_basic_test import (
     Verdict,
     class_path,
     evaluate,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, Ran
-from ansible_collections.lambdafs.cluster.plugins.modules import hopsfs_basic_test
+from ansible_collections.lambdafs.cluster.plugins.modules import _hopsfs_basic_test as hopsfs_basic_test
 
 from tests.ndb.modules import run_module
 

@@ -8,6 +8,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.logged_program import Ran
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_format import (
     FormatFailed,
     Refused,
@@ -23,7 +24,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsf
     missing_tables,
     namespace_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import Ran
 
 EMPTY = Namespace("d")
 STORED = Namespace("d", storage_id="CID-1")

@@ -9,13 +9,13 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.java import (
     find_java_8,
     is_offered,
     needed_options,
     version_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import automatic_selections
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.java_default import automatic_selections
 
 from tests.repository import ROOT
 
@@ -88,7 +88,7 @@ def test_a_package_does_not_replace_the_default(tmp_path, priority, ending, mode
     program(tmp_path / "bin/dpkg-query", "")
 
     done = subprocess.run(
-        [sys.executable, ROOT / "plugins/modules/_apt_packages.py"],
+        [sys.executable, "-m", "ansible_collections.lambdafs.cluster.plugins.modules._apt_packages"],
         input=json.dumps({"ANSIBLE_MODULE_ARGS": {"packages": ["jdk"], "keep_default_java": True}}).encode(),
         env={"PATH": str(tmp_path / "bin"), "PYTHONPATH": str(ROOT / "collections"), "PYTHONSAFEPATH": "1"},
         capture_output=True,

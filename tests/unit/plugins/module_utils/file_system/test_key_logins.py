@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._key_logins import key_logins
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.key_logins import key_logins
 
 KEY = "ssh-ed25519 AAAAours lambdafs lambdafs"
 LINES = {

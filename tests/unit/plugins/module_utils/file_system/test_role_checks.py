@@ -1,7 +1,7 @@
 """Invalid settings of drivers, clients, HopsFS NameNodes and formats."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.role_checks import (
     driver_problems,
     format_problems,
     hopsfs_namenode_problems,

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import registry as helm_registry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import with_images
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement, replacements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.registry import MISSING, THERE, query_image

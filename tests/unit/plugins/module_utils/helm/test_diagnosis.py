@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import MESSAGE_LENGTH, SHOWN, diagnosis
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import SHOWN, diagnosis
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.events import MESSAGE_LENGTH
 
 from tests.unit.plugins.module_utils.helm.pod_states import (
     PULL_LIMIT,

@@ -9,10 +9,10 @@ from threading import Event
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import _watch
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import watch as watch_module
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.failure_report import report_failure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.watch import Watch
 
 from tests.unit.kubernetes_api import Api, kubernetes_api
 from tests.unit.plugins.module_utils.helm.pod_states import (
@@ -117,7 +117,7 @@ def warn(api: Api, path: str, item: Object, message: str, uid: str = "1") -> Non
 def test_a_refused_load_balancer_ends_the_wait_with_the_words_of_aws(
     api: Api, monkeypatch: pytest.MonkeyPatch, event: str
 ) -> None:
-    monkeypatch.setattr(_watch, "_INTERVAL", 0.01)
+    monkeypatch.setattr(watch_module, "_INTERVAL", 0.01)
     watch, interrupted = Watch(release(api)), Event()
     with watch.during_rollout(interrupted.set):
         warn(api, SERVICES, BALANCED, SYNC + event)
@@ -150,7 +150,7 @@ def test_a_refusal_from_before_the_wait_ends_it_only_if_it_lasts(
     warn(api, path, item, message)
     watch, failures = Watch(release(api)), []
     for now in (0, seconds - 1, seconds):
-        monkeypatch.setattr(_watch, "time", SimpleNamespace(monotonic=lambda now=now: now))
+        monkeypatch.setattr(watch_module, "time", SimpleNamespace(monotonic=lambda now=now: now))
         failures.append("refused" in watch.wait_for_crashed_pods(0))
     assert failures == [False, False, True]
     assert message.rpartition(": ")[2] in report_failure(release(api))[0]

@@ -1,7 +1,7 @@
 """The plain HTTP port of nginx moves to a Service inside the cluster."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.plain_http import unpublish_http
 
 SERVICE = "kind: Service\nspec:\n  ports:\n"
 HTTPS = "    - port: {{ .Values.nginx.httpsPort }}\n      {{- if .A }}\n      nodePort: 1\n      {{- end }}\n"

@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import blocks_rollout, is_outdated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._prognosis import Prognosis, is_crashing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.pods import blocks_rollout, is_outdated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.prognosis import Prognosis, is_crashing
 
 from tests.unit.plugins.module_utils.helm.pod_states import (
     PULL_LIMIT,

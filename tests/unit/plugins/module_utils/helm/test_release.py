@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Revision, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release import (

@@ -8,7 +8,7 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import contains
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.values import RUNTIMES_FILE, openwhisk_values
 

@@ -212,7 +212,7 @@ def test_a_volume_is_mounted_where_kernel_and_fstab_have_it(
 
 def test_a_volume_that_fstab_expects_is_missing_unless_a_disk_can_be_mounted(tmp_path: Path) -> None:
     tables = {"mounts": tmp_path / "mounts", "fstab": tmp_path / "fstab"}
-    assert not volume._is_volume_missing("", Path("/data/ndb"), LABEL, **tables)
+    assert not volume.is_volume_missing("", Path("/data/ndb"), LABEL, **tables)
     tables["fstab"].write_text(f"LABEL={LABEL} /data/ndb xfs nofail 0 0\n", encoding="ascii")
-    assert volume._is_volume_missing("", Path("/data/ndb"), LABEL, **tables)
-    assert not volume._is_volume_missing("/dev/nvme1n1", Path("/data/ndb"), LABEL, **tables)
+    assert volume.is_volume_missing("", Path("/data/ndb"), LABEL, **tables)
+    assert not volume.is_volume_missing("/dev/nvme1n1", Path("/data/ndb"), LABEL, **tables)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_plan import datanode_tier_plan
 
 IDS = [3, 4, 5, 6]
 NODES = [{"id": number, "name": name, "kind": "datanode"} for number, name in zip(IDS, "abcd", strict=True)]

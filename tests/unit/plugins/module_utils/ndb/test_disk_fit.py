@@ -4,13 +4,13 @@ import re
 import shutil
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk_fit import (
     data_node_hosts,
     disk_problems,
     largest_memory_mb,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import room_bytes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk_usage import room_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
     data_node_parameters,

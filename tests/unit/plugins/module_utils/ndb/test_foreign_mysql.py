@@ -1,7 +1,7 @@
 """A MariaDB or MySQL of the host's owner never passes for NDB's."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _foreign_mysql, server
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import foreign_mysql, server
 
 MARIADB = "/usr/sbin/mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu on x86_64 (Debian 12)"
 UBUNTU = "/opt/mysql-cluster/mysqld  Ver 8.0.43-0ubuntu0.24.04.1 for Linux on x86_64 ((Ubuntu))"
@@ -11,7 +11,7 @@ OURS = ["mysql-client", "mysql-common", "mysql-cluster-community-server", "mysql
 
 @pytest.fixture
 def describe(tmp_path, monkeypatch):
-    for module in (server, _foreign_mysql):
+    for module in (server, foreign_mysql):
         monkeypatch.setattr(module, "PACKAGE_DIRS", (tmp_path / "sbin",))
     monkeypatch.setattr(server, "which", lambda name, **_more: name if name == "apt-get" else None)
 

@@ -113,7 +113,7 @@ def test_an_error_contains_the_servers_message(server: Address) -> None:
         with pytest.raises(ManagementError, match=r"rejected reload config: Could not load configuration from '/x'"):
             management.reload_config("/x")
         with pytest.raises(ManagementError, match="Unknown command, 'start'"):
-            management.start_node(3)
+            management.do("start", {"node": 3})
 
 
 def test_a_server_that_does_not_respond_is_a_view_with_the_reason() -> None:

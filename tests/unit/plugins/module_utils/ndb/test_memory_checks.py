@@ -1,14 +1,14 @@
 """The data has to fit DataMemory, and the configuration has to fit the instance type."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory_checks import (
     numbers_of,
     stopped_resize_problems,
     usable_mib,
     usage_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import DataMemory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory_report import DataMemory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import MIB, data_node_parameters
 
 

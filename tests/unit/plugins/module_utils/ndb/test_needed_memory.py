@@ -2,15 +2,14 @@
 from __future__ import annotations
 
 import pytest
-from ansible.errors import AnsibleFilterError
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import ndb_needed_memory
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import InvalidParameter, needed_memory_mib
 
 
 def test_more_data_memory_needs_more() -> None:
-    small, large = (ndb_needed_memory({"DataMemory": size, "RedoBuffer": ""}, 20) for size in ("1G", "8G"))
+    small, large = (needed_memory_mib({"DataMemory": size, "RedoBuffer": ""}, 20) for size in ("1G", "8G"))
     assert large - small == 7 * 1024
 
 
 def test_a_value_out_of_range_is_reported() -> None:
-    with pytest.raises(AnsibleFilterError, match="DataMemory is '8X', expected"):
-        ndb_needed_memory({"DataMemory": "8X"}, 20)
+    with pytest.raises(InvalidParameter, match="DataMemory is '8X', expected"):
+        needed_memory_mib({"DataMemory": "8X"}, 20)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._early_versions import (
-    accepted_parameters,
-    with_restarts_of,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_apply import parameters_of, read_both
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import Live
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import changes, parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.early_versions import (
+    accepted_parameters,
+    with_restarts_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import ADD_DEFAULT
 

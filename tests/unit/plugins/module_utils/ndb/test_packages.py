@@ -5,11 +5,11 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.package_plan import (
     ndb_version_problems,
     package_plan,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.packages import (
     UPGRADED,
     compare_packages,
     package_versions,

@@ -13,16 +13,16 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _part_http, _part_loading
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.detached_job import no_progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import part_http, part_loading
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_files import (
     SPARE_BYTES,
     PartError,
     pack,
     unpack,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_loading import StagedParts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import SavedPart
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_loading import StagedParts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_saving import SavedPart
 
 DATA = random.Random(1).randbytes(50_000)  # noqa: S311
 
@@ -173,7 +173,7 @@ def test_parts_leave_room_for_the_redo_log_and_the_growth_of_checkpoints(tmp_pat
     ("error", "attempts"), [("Temporary error: 410: REDO log files overloaded", 3), ("Permanent error: 827: Out of", 1)]
 )
 def test_a_part_is_loaded_again_after_an_overload_only(tmp_path, share, monkeypatch, error, attempts):
-    monkeypatch.setattr(_part_loading, "_ATTEMPTS", [(count, 0) for count, _pause in _part_loading._ATTEMPTS])
+    monkeypatch.setattr(part_loading, "_ATTEMPTS", [(count, 0) for count, _pause in part_loading._ATTEMPTS])
     program = ["sh", "-c", f'echo "$4" >> {tmp_path}/calls; echo {error}; test "$4" = --parallelism=32', "ndb_restore"]
     if attempts == 1:
         with pytest.raises(PartError, match="exited with 1 for part 3, expected 0: Permanent error: 827"):
@@ -223,7 +223,7 @@ class Unreliable(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def server(monkeypatch):
-    monkeypatch.setattr(_part_http, "_PAUSES", (0, 0, 0))
+    monkeypatch.setattr(part_http, "_PAUSES", (0, 0, 0))
     with HTTPServer(("127.0.0.1", 0), Unreliable) as running:
         running.seen, running.url = [], f"http://127.0.0.1:{running.server_port}"
         threading.Thread(target=running.serve_forever, args=(0.01,), daemon=True).start()
@@ -232,14 +232,14 @@ def server(monkeypatch):
 
 
 def test_a_download_continues_where_the_connection_broke(tmp_path, server):
-    _part_http.download(server.url, tmp_path / "piece", len(DATA))
+    part_http.download(server.url, tmp_path / "piece", len(DATA))
     assert ((tmp_path / "piece").read_bytes(), server.seen) == (DATA, [0, 20_000, 40_000])
 
 
 def test_an_upload_is_retried_unless_it_is_rejected(tmp_path, server):
     (tmp_path / "piece").write_bytes(DATA)
-    _part_http.upload(tmp_path / "piece", server.url, {})
+    part_http.upload(tmp_path / "piece", server.url, {})
     assert server.seen == [DATA, DATA]
     with pytest.raises(PartError, match="S3 returned 403 ExpiredToken, expected") as raised:
-        _part_http.upload(tmp_path / "piece", f"{server.url}/?signature=expired", {})
+        part_http.upload(tmp_path / "piece", f"{server.url}/?signature=expired", {})
     assert (len(server.seen), "ignature" in str(raised.value)) == (3, False)

@@ -3,10 +3,10 @@
 import re
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import data_node_hosts, disk_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import host_memory_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._planned_size import planned_size_report
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk_fit import data_node_hosts, disk_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory_checks import host_memory_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import data_node_parameters, number_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.planned_size import planned_size_report
 
 from tests.unit.problems import assert_names
 

@@ -7,9 +7,9 @@ import time
 from datetime import UTC, datetime
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import gpg_key_listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import is_repository_disabled
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import repository_key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.openpgp import gpg_key_listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.packages import is_repository_disabled
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.role_checks import repository_key_problems
 
 from tests.unit.problems import assert_names
 

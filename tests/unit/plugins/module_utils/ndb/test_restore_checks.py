@@ -5,21 +5,21 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.restore_checks import (
     Target,
     capacity_problems,
     largest_checkpoints,
     replacement_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.row_bounds import (
     Counters,
     Writes,
     bounds,
     compare,
     writes_between,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import Space, schema_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Content, Table
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.usage import Space, schema_objects
 
 MIB = 2**20
 CREATE = """CREATE TABLE `t` (

@@ -1,7 +1,7 @@
 """The reasons not to install or configure an NDB node."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.role_checks import (
     install_problems,
     method_problems,
     sql_problems,

@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import advice, is_lost, is_temporary
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_errors import advice, is_lost, is_temporary
 
 RESTART = "Got error 711 'System busy with node restart, schema operations not allowed' from NDB"
 TABLES = "Got error 707 'No more table metadata records (increase MaxNoOfTables)' from NDB"

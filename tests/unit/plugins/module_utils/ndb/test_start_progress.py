@@ -1,6 +1,6 @@
 """A wait for data nodes lasts as long as their start phases advance."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import StartProgress, last_error
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.start_progress import StartProgress, last_error
 
 
 def nodes(phase, state="starting"):

@@ -4,7 +4,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.drill_marks import NameTaken
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
     DRILL_PREFIX,
     Table,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.verification import (
     ndb_node_problems,
     ndb_schema_problems,
 )

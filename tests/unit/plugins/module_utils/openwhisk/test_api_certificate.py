@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.certificate import (
     certificate_is_current,
     certificate_names,
 )

@@ -3,9 +3,9 @@
 import re
 
 from ansible.template import trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import installed_keys, select_keys
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import _KEY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.redaction import Redactor
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.keys import installed_keys, select_keys
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.role_checks import _KEY
 
 from tests.unit.roles.role_templates import Roles
 

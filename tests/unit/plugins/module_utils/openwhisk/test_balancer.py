@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement, replacements
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.balancer import scheme_problem, source_ranges
 
 INTERNAL = {"service.beta.kubernetes.io/aws-load-balancer-internal": "true"}
 HOST = f"a{'0f' * 15}1-1234567890.us-east-1.elb.amazonaws.com"

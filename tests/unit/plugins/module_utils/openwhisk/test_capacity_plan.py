@@ -1,8 +1,8 @@
 """The NameNodes' limits and concurrency, and the warnings about the pools and NDB's API slots."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import Nodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity_plan import capacity_plan
 
 from tests.unit.plugins.module_utils.openwhisk.test_capacity import KIND, R5_4XLARGE
 from tests.unit.roles.role_templates import Roles

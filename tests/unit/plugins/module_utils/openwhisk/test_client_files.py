@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import openwhisk_client_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client_files import openwhisk_client_files
 
 SETTINGS = {
     "ca_file": "/etc/l/ca",

@@ -13,9 +13,9 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk import deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk import deployments as whisk_deployments
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import (
-    Answer,
     Pieces,
     Refused,
+    Response,
     Retryable,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import Wanted
@@ -53,7 +53,7 @@ class FakeClient:
 
     def request(
         self, method: str, path: str, query: dict[str, Any] | None = None, body: Pieces | None = None
-    ) -> Answer:
+    ) -> Response:
         name = path.rpartition("/")[2]
         sent = json.loads(b"".join(bytes(piece) for piece in body)) if body else {}
         with self._lock:
@@ -64,7 +64,7 @@ class FakeClient:
                     raise Refused(f"DELETE {path}", 404, "gone")
             else:
                 self.put(name, sent)
-        return Answer(200, b"")
+        return Response(200, b"")
 
     def _trouble(self, method: str) -> None:
         if self.troubles.get(method):

@@ -7,8 +7,8 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION, KubernetesError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import CONFIGURATION, KubernetesError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.identity import (
     Deployment,
     require_free_secrets,
 )

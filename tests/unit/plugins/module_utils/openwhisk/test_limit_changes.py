@@ -1,6 +1,6 @@
 """A run prints a changed limit on the NameNodes."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._limits import limit_changes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.limits import limit_changes
 
 
 def limits(*values):

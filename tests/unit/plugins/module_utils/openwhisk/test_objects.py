@@ -3,8 +3,8 @@
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._objects import list_objects
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import KubernetesError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.objects import list_objects
 
 
 def release_with_failing(group):

@@ -5,14 +5,14 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import exposure, network_findings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import openwhisk_api_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.admission import exposure, network_findings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.api_host import openwhisk_api_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.certificate import (
     address_in,
     alternative_names,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.cluster_nodes import cluster_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.foreign_cluster import (
     foreign_cluster_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options

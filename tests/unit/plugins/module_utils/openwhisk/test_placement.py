@@ -1,7 +1,7 @@
 """Which invoker gets a deployment, and whether its pool holds them all."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.placement import (
     Pools,
     home_invoker,
     placement_warning,

@@ -1,7 +1,7 @@
 """Which pods of OpenWhisk a rolling restart replaces."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._restarts import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.restarts import (
     has_replacement,
     outdated_pods,
     restart_cutoff,

@@ -6,12 +6,12 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import with_images
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.gateway_routes import close_gateway_routes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import by_key, parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.sidecar import add_queue
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.scaling import live_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.values import openwhisk_values
 
 from tests.unit.plugins.module_utils.helm.test_values import BALANCER, CHART, settings

@@ -13,10 +13,10 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import queue_outcome
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.queue_use import queue_outcome
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import by_key, parse
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Access, Client, Pieces, Retryable
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from tests.unit.plugins.module_utils.helm.test_values import CHART
 from tests.unit.plugins.module_utils.openwhisk.test_queue import render, values_of

@@ -6,15 +6,15 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import KubernetesError, Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.components import (
     KNOWN_POOLS,
     RESTART_ORDER,
     Components,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import state_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import inspect
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import cutoffs_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.database import state_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.inspection import inspect
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.namenode_pods import cutoffs_of
 
 from tests.unit.kubernetes_api import kubernetes_api
 

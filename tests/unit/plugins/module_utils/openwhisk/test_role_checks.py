@@ -1,7 +1,7 @@
 """Invalid settings of OpenWhisk, a wrong NameNode jar, and unhealthy deployments."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.role_checks import (
     openwhisk_health_problems,
     openwhisk_jar_problems,
     openwhisk_settings_problems,

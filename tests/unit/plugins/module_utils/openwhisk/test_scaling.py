@@ -4,10 +4,10 @@ import json
 from datetime import UTC, datetime
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import pending_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.completeness import pending_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import check_logs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import long_waits, namenode_counts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.scaling import long_waits, namenode_counts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import openwhisk_part
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import openwhisk_report
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import SETTINGS as PORTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS as PATHS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.connections import SETTINGS as PORTS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.obstacles import SETTINGS as PATHS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.plan import Plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import Record
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.given_settings import setting_defaults
 
 MARK = "lambdafs 1234"
 GROUPS = {"zookeeper": ["a", "b", "c"], "ndb_mgmd": ["a"], "ndb_datanode": ["c", "b"], "driver_hopsfs": ["b"]}

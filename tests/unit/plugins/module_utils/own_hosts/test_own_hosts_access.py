@@ -6,12 +6,12 @@ import json
 import sys
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._access import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.access import (
     BecomeFailure,
     python_problem,
     uses_hosts,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import has_usable_python
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.inspection import has_usable_python
 
 from tests.unit.static_hosts import play
 

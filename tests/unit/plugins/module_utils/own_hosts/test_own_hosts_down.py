@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._down import down_tiers, needed_tiers, without
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.down import down_tiers, needed_tiers, without
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 

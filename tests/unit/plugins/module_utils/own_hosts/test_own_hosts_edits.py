@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import of_origin
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.manifest import Backup
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.retention import of_origin
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import MIB, data_node_parameters
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import needed_paths
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.datanode_size import datanode_memory_mb
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.obstacles import needed_paths
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import Record
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, SETTINGS, inspected, plan_of, recorded_by
 

@@ -8,7 +8,7 @@ from ipaddress import IPv4Address, IPv4Network, ip_address
 from itertools import combinations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts import _units
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts import units
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import UNIT_FILE, FirewallHost
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
     firewall_plan,
@@ -20,7 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewal
     Table,
     is_loaded,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE, remember
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.installed import OWNER_FILE, remember
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 
@@ -172,7 +172,7 @@ def test_the_owners_files_and_table_are_recognized_under_our_names(machine):
     machine.write(UNIT_FILE, "[Service]\n")
     machine.write(TABLE_FILE, listing)
     assert machine.host.foreign_parts(listing) == [UNIT_FILE, TABLE_FILE, "table inet lambdafs"]
-    machine.write(UNIT_FILE, _units.SIGNATURES[_units.FIREWALL_UNIT])
+    machine.write(UNIT_FILE, units.SIGNATURES[units.FIREWALL_UNIT])
     machine.write(TABLE_FILE, GIVEN.text)
     assert machine.host.foreign_parts(listing) == []
 
@@ -192,11 +192,11 @@ def test_a_former_port_stays_closed_while_its_server_listens(machine):
 
 
 def test_only_the_exporters_of_the_deployment_are_closed(machine):
-    machine.write(_units.SQL_EXPORTER_FILE, "name: theirs\n")
+    machine.write(units.SQL_EXPORTER_FILE, "name: theirs\n")
     assert machine.host.wanted(GIVEN, [], []).ports() == {2181}
     machine.write(OWNER_FILE, MARK)
-    remember([machine.root / _units.NODE_EXPORTER_LINK[1:]], machine.root)
-    machine.write(_units.SQL_EXPORTER_FILE, _units.SQL_EXPORTER_QUERY)
+    remember([machine.root / units.NODE_EXPORTER_LINK[1:]], machine.root)
+    machine.write(units.SQL_EXPORTER_FILE, units.SQL_EXPORTER_QUERY)
     assert machine.host.wanted(GIVEN, [], []).ports() == {2181, 9100, 9237}
 
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import socket
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.connections import (
     connection_tests,
     firewall_problems,
     port_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._port_test import close, connect, listen
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.network import parse_subnet
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.port_test import close, connect, listen
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import ADDRESSES, GROUPS, MARK, inspected, plan_of, recorded_by
 

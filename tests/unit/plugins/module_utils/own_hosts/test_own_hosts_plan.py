@@ -7,9 +7,9 @@ import random
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import tier_index
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.tier_index import tier_index
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.listing import listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import (
     HOSTS_FILE,
     Record,
     assign_indexes,

@@ -6,19 +6,19 @@ import shutil
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.inspection import inspect_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.inventory import group_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.job import job_state_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.obstacles import SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.settings import (
     aws_settings,
     defaults,
     fixed_settings,
     given_problems,
     scope_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.given_settings import setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import ROLES, read_role_options
 
 from tests.repository import ROOT
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery._host import api_key, read_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery._plan import own_recovery_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import HOSTS_FILE, Record, read_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery.host import api_key, read_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery.plan import own_recovery_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.host import Host
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import ADDRESSES, GROUPS, MARK, inspected, plan_of
 from tests.unit.plugins.module_utils.own_teardown.test_own_teardown_host import HADOOP, Machine

@@ -10,15 +10,11 @@ from itertools import count
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import (
-    _servers,
-    _software,
-    _teardown,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree, is_unpacked
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import servers, software, teardown
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.remover import Remover
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.tree import install_tree, is_unpacked
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.installed import (
     HEADER,
     is_users_file,
     read_installed,
@@ -26,7 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed im
     remember_checksum,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import super_digest
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.given_settings import setting_defaults
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.own_teardown.sql_keys import generated_by_mysqld, key_pair
@@ -81,7 +77,7 @@ class Machine:
         self.enabled: set[str] = set()
         self.packages: list[str] = []
         self.commands: list[list[str]] = []
-        defaults = {name: str(setting_defaults()[name] or "") for name in _teardown.SETTINGS}
+        defaults = {name: str(setting_defaults()[name] or "") for name in teardown.SETTINGS}
         self.settings = {name: f"{root}{text}" if text.startswith("/") else text for name, text in defaults.items()}
         self.create(*OF_THE_SYSTEM.split())
 
@@ -158,7 +154,7 @@ class Machine:
 
     def tear_down(self, check_mode: bool = False, **options) -> dict:
         usual = {"mark": MARK, "state": "absent", "hadoop_home": "", "checksums": [], "settings": self.settings}
-        return _teardown.tear_down(Host(self._run, self.root), usual | options, check_mode)
+        return teardown.tear_down(Host(self._run, self.root), usual | options, check_mode)
 
     def paths(self) -> set[str]:
         return {str(path.relative_to(self.root)) for path in self.root.rglob("*")}
@@ -188,7 +184,7 @@ def test_the_host_ends_as_it_began_and_check_mode_predicts_that(machine):
     machine.deploy()
     deployed = machine.paths()
     predicted = machine.tear_down(check_mode=True)
-    assert (machine.paths(), len(machine.running)) == (deployed, len(_servers.SIGNATURES))
+    assert (machine.paths(), len(machine.running)) == (deployed, len(servers.SIGNATURES))
     assert machine.tear_down() == predicted
     assert (machine.paths(), machine.running, machine.enabled, predicted["remaining"]) == (before, set(), set(), [])
     assert not machine.tear_down()["changed"]
@@ -496,7 +492,7 @@ def test_the_mask_of_mysql_stays_as_long_as_our_package_needs_it(machine, packag
 
 def test_the_owners_repository_and_apparmor_rules_stay(machine):
     machine.create("etc/apt/sources.list.d/mysql.sources", text="Signed-By: /etc/apt/keyrings/mysql.asc\n")
-    block = f"# BEGIN {_teardown.APPARMOR_MARKER}\n/data/ r,\n# END {_teardown.APPARMOR_MARKER}\n"
+    block = f"# BEGIN {teardown.APPARMOR_MARKER}\n/data/ r,\n# END {teardown.APPARMOR_MARKER}\n"
     machine.create("etc/apparmor.d/local/usr.sbin.mysqld", text=f"/theirs/ r,\n{block}")
     machine.create("etc/apt/keyrings/mysql.asc")
     before = machine.paths()
@@ -508,7 +504,7 @@ def test_the_owners_repository_and_apparmor_rules_stay(machine):
 
 @pytest.mark.parametrize("is_ours", [True, False])
 def test_only_our_node_exporter_is_stopped(machine, is_ours):
-    link = machine.root / _software.NODE_EXPORTER_LINK[1:]
+    link = machine.root / software.NODE_EXPORTER_LINK[1:]
     machine.running.add(link.name)
     machine.mark()
     steps = [lambda: remember([link], root=machine.root), lambda: link.symlink_to("x")]
@@ -531,9 +527,9 @@ def test_the_password_of_0_7_0_is_found_where_the_profile_said(machine):
 @pytest.mark.parametrize(
     ("file", "texts"),
     [
-        ("ndb_sql/tasks/apparmor.yml", [_teardown.APPARMOR_MARKER]),
-        ("deployment_metrics/templates/sql-exporter.yml.j2", [_software.SQL_EXPORTER_QUERY]),
-        ("deployment_metrics/tasks/main.yml", [_software.SQL_EXPORTER_QUERY, _software.NODE_EXPORTER_LINK]),
+        ("ndb_sql/tasks/apparmor.yml", [teardown.APPARMOR_MARKER]),
+        ("deployment_metrics/templates/sql-exporter.yml.j2", [software.SQL_EXPORTER_QUERY]),
+        ("deployment_metrics/tasks/main.yml", [software.SQL_EXPORTER_QUERY, software.NODE_EXPORTER_LINK]),
     ],
 )
 def test_the_roles_write_what_the_teardown_recognizes(file, texts):
@@ -543,13 +539,13 @@ def test_the_roles_write_what_the_teardown_recognizes(file, texts):
 
 def test_the_plans_write_what_the_teardown_recognizes():
     volume = on_server("ndb_datanode").plan("ndb_datanode", {"data_node": BLANK_DISK})["volume"]
-    assert (volume["label"], volume["opts"]) == (_teardown.VOLUME_LABEL, _teardown.VOLUME_OPTIONS)
+    assert (volume["label"], volume["opts"]) == (teardown.VOLUME_LABEL, teardown.VOLUME_OPTIONS)
 
 
 def test_every_unit_of_a_role_is_known():
     """driver_vm removes its own."""
     templates = (path for path in ROOT.glob("roles/*/templates/*.service.j2") if "driver_vm" not in path.parts)
-    assert {path.stem for path in templates} == _servers.SIGNATURES.keys()
+    assert {path.stem for path in templates} == servers.SIGNATURES.keys()
 
 
 def test_the_staging_directory_of_an_interrupted_installation_is_named_unless_it_is_empty(machine):

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import own_teardown_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import own_state_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import Record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.plan import own_teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.outputs import own_state_files
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 from tests.unit.plugins.module_utils.own_hosts.test_own_hosts_edits import OTHERS

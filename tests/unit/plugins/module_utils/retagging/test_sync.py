@@ -10,7 +10,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     boto3_tag_list_to_ansible_dict as as_dict,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync import sync_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging.sync import sync_tags
 
 from tests.unit.lab.test_eks_api import account, patched
 

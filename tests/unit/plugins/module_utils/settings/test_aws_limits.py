@@ -15,11 +15,11 @@ AT_THE_LIMIT = {
 
 
 def test_todays_limits_are_accepted():
-    assert rules.settings_problems(AT_THE_LIMIT) == rules._aws_limit_warnings(AT_THE_LIMIT) == []
+    assert rules.settings_problems(AT_THE_LIMIT) == rules.aws_limit_warnings(AT_THE_LIMIT) == []
 
 
 @pytest.mark.parametrize("name", list(AT_THE_LIMIT)[1:])
 def test_more_is_only_a_warning(name):
     settings = AT_THE_LIMIT | {name: AT_THE_LIMIT[name] + 1}
     assert rules.settings_problems(settings) == []
-    assert_names(rules._aws_limit_warnings(settings), name)
+    assert_names(rules.aws_limit_warnings(settings), name)

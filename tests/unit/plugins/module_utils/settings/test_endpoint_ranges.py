@@ -32,7 +32,7 @@ def settings(connection, operators, **more):
         "lambdafs_operator_cidrs": operators,
         "lambdafs_eks_endpoint_public": True,
         "lambdafs_eks_endpoint_private": True,
-        "lambdafs_eks_endpoint_cidrs": endpoint_ranges(operators),
+        "lambdafs_eks_endpoint_cidrs": ["auto"],
     } | {f"lambdafs_eks_{name}": value for name, value in more.items()}
 
 

@@ -5,7 +5,7 @@ import tarfile
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._architecture import architecture_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.architecture import architecture_problems
 
 from tests.unit.problems import assert_names
 from tests.unit.roles.role_templates import on_server
@@ -52,7 +52,7 @@ def test_an_archive_that_cannot_be_read_is_taken_for_upstreams(architecture, rej
 def test_new_instances_of_a_stock_image_are_checked(built, name, rejected):
     wanted = preflight.Wanted({"lambdafs": built(hadoop=X86)})
     images = {"client_lambdafs": {"name": name, "architecture": "arm64"}}
-    assert_names(preflight._processor_problems(wanted, images), *rejected)
+    assert_names(preflight.processor_problems(wanted, images), *rejected)
 
 
 @pytest.mark.parametrize(("is_installed", "rejected"), [(False, ["driver_vm_lambdafs_archive"]), (True, [])])

@@ -6,7 +6,7 @@ import subprocess
 import zipfile
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_build import (
     compare_build,
     describe_build,
     library_checksums,
@@ -14,7 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hado
     shaded_libraries,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.builds import (
     build_lines,
     build_report,
     client_problems,

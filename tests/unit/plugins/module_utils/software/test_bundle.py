@@ -19,7 +19,7 @@ def write(directory, *names):
     (directory / "SHA256SUMS").write_text("".join(f"{DIGEST}  {name}\n" for name in names), encoding="utf-8")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
 @pytest.mark.parametrize(
     "text",
     [
@@ -121,3 +121,8 @@ def test_an_invalid_bundle_is_rejected(tmp_path):
     Path(tmp_path, "SHA256SUMS").symlink_to("/dev/zero")
     with pytest.raises(BundleError, match="larger than 1 MiB"):
         bundle.read_bundle(str(tmp_path))
+
+
+def test_a_checksum_file_in_utf_16_is_rejected_with_the_expected_encoding():
+    with pytest.raises(BundleError, match="UTF-8"):
+        parse_checksums(f"{DIGEST}  {HADOOP}".encode("utf-16"), "SHA256SUMS")

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import packing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import bundle
-from ansible_collections.lambdafs.cluster.plugins.modules import software_bundle
+from ansible_collections.lambdafs.cluster.plugins.modules import _software_bundle as software_bundle
 
 from tests.unit.plugins.modules.running import run
 

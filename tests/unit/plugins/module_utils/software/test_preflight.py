@@ -3,7 +3,7 @@
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import bundle, preflight
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.remedies import remedies_for
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.sources import sources
 
 from lab.hadoop import archives, packing

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import boto3
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._record import record_software
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.record import record_software
 from moto import mock_aws
 
 

@@ -6,9 +6,9 @@ import hashlib
 import random
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._jar_source import jar_source
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import JAR, software_selection
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import UNRECORDED, changed_tags, decode
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.jar_source import jar_source
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.selection import JAR, software_selection
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.tags import UNRECORDED, changed_tags, decode
 
 from lab.hadoop import packing
 

@@ -7,14 +7,15 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.tree import (
     find_leftovers,
     install_tree,
     is_unpacked,
     unfinished_links,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import HEADER
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_server_info, zookeeper_server_info
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.installed import HEADER
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_server_info as ndb_server_info
+from ansible_collections.lambdafs.cluster.plugins.modules import _zookeeper_server_info as zookeeper_server_info
 
 from tests.unit.plugins.modules.running import run
 from tests.unit.roles.role_templates import on_server

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.identity import (
     Identity,
     IdentityError,
     check_record,

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state import _identity_check
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import Identity, IdentityError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state import identity_check
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.identity import Identity, IdentityError
 from botocore.awsrequest import AWSResponse
 
 
@@ -17,6 +17,6 @@ def test_only_a_denial_shows_that_the_former_region_is_unused(monkeypatch, code,
     session = boto3.Session("key", "secret", region_name="us-east-1")
     ec2 = session.client("ec2", endpoint_url="http://127.0.0.1:9")
     ec2.meta.events.register("before-call", lambda **_: (AWSResponse("", 400, {}, None), {"Error": {"Code": code}}))
-    monkeypatch.setattr(_identity_check, "_account", lambda *_: SimpleNamespace(client=lambda _service: ec2))
+    monkeypatch.setattr(identity_check, "_account", lambda *_: SimpleNamespace(client=lambda _service: ec2))
     with nullcontext() if is_denial else pytest.raises(IdentityError, match="lambdafs_region=eu-west-1"):
-        _identity_check._check_fallback_region(None, Identity("123456789012", "eu-west-1", "project", "name"))
+        identity_check._check_fallback_region(None, Identity("123456789012", "eu-west-1", "project", "name"))

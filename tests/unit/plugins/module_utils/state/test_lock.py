@@ -37,27 +37,27 @@ def ssm() -> Iterator[Any]:
 
 
 def lock(ssm: Any, name: str, lease: float = 300) -> ParameterLock:
-    return ParameterLock(ssm, PATH, state_lock.me(1) | {"id": name, "user": name}, lease)
+    return ParameterLock(ssm, PATH, state_lock.identity_of(1) | {"id": name, "user": name}, lease)
 
 
 def test_one_of_two_machines_has_the_lock(ssm: Any) -> None:
     first, second = lock(ssm, "first"), lock(ssm, "second")
-    assert first.take() is None
-    holder = second.take()
+    assert first.acquire() is None
+    holder = second.acquire()
     assert holder is not None and holder["user"] == "first"
     assert first.renew()
     second.release()
     assert not second.renew()
     first.release()
-    assert second.take() is None
+    assert second.acquire() is None
     second.release()
 
 
 def test_an_abandoned_lock_goes_to_one_waiting_run(ssm: Any) -> None:
     gone, one, other = lock(ssm, "gone"), lock(ssm, "one", lease=-1), lock(ssm, "other")
-    assert gone.take() is None
-    assert one.take() is None
-    holder = other.take()
+    assert gone.acquire() is None
+    assert one.acquire() is None
+    holder = other.acquire()
     assert holder is not None and holder["user"] == "one"
     assert not gone.renew()
     gone.release()
@@ -67,19 +67,19 @@ def test_an_abandoned_lock_goes_to_one_waiting_run(ssm: Any) -> None:
 
 
 def test_a_run_waits_until_an_unrenewed_lock_expires(ssm: Any) -> None:
-    gone, own = lock(ssm, "gone"), state_lock.me(1)
-    assert gone.take() is None
-    assert state_lock.take(lock(ssm, "next", lease=1), own | {"pid": 2}, patience=0, again=0.1) is None
+    gone, own = lock(ssm, "gone"), state_lock.identity_of(1)
+    assert gone.acquire() is None
+    assert state_lock.acquire(lock(ssm, "next", lease=1), own | {"pid": 2}, patience=0, interval=0.1) is None
     lock(ssm, "next").release()
 
 
 def test_a_renewed_lock_blocks_other_runs(ssm: Any) -> None:
-    is_alive, own = lock(ssm, "lives"), state_lock.me(1)
-    assert is_alive.take() is None
+    is_alive, own = lock(ssm, "lives"), state_lock.identity_of(1)
+    assert is_alive.acquire() is None
     with polling(is_alive.renew, 0.2):
-        holder = state_lock.take(lock(ssm, "next"), own | {"pid": 2}, patience=0, again=0.1)
+        holder = state_lock.acquire(lock(ssm, "next"), own | {"pid": 2}, patience=0, interval=0.1)
     assert holder is not None and holder["user"] == "lives"
-    assert state_lock.take(lock(ssm, "again"), own, patience=0) is not None
+    assert state_lock.acquire(lock(ssm, "again"), own, patience=0) is not None
     is_alive.release()
 
 
@@ -96,47 +96,52 @@ def test_no_parameter_is_created_again_after_it_was_deleted(ssm: Any) -> None:
         "provide-client-params.ssm.PutParameter", lambda params, **_: recreated.extend({params["Name"]} & {*deleted})
     )
     for name in ("one", "two", "killed"):
-        assert lock(ssm, name).take() is None
+        assert lock(ssm, name).acquire() is None
         if name != "killed":
             lock(ssm, name).release()
-    assert lock(ssm, "next", lease=-1).take() is None
+    assert lock(ssm, "next", lease=-1).acquire() is None
     assert (len(deleted), recreated, names(ssm)) == (3, [], [f"{PATH}/lock"])
 
 
 def test_the_claim_of_a_killed_run_expires(ssm: Any) -> None:
-    assert lock(ssm, "gone").take() is None
+    assert lock(ssm, "gone").acquire() is None
     lock(ssm, "gone").release()
-    claimant = json.dumps(state_lock.me(1) | {"id": "killed", "user": "killed"})
+    claimant = json.dumps(state_lock.identity_of(1) | {"id": "killed", "user": "killed"})
     ssm.put_parameter(Name=f"{PATH}/lock-after-gone", Value=claimant, Type="String")
-    holder = lock(ssm, "early").take()
+    holder = lock(ssm, "early").acquire()
     assert holder is not None and holder["user"] == "killed"
-    assert state_lock.take(lock(ssm, "next", lease=1), state_lock.me(2), patience=0, again=0.1, limit=10) is None
+    assert (
+        state_lock.acquire(lock(ssm, "next", lease=1), state_lock.identity_of(2), patience=0, interval=0.1, limit=10)
+        is None
+    )
     assert lock(ssm, "next").renew()
     assert names(ssm) == [f"{PATH}/lock"]
 
 
 def test_one_of_two_runs_that_saw_a_free_lock_gets_it(ssm: Any) -> None:
-    assert lock(ssm, "gone").take() is None
+    assert lock(ssm, "gone").acquire() is None
     lock(ssm, "gone").release()
     fast = [lock(boto3.client("ssm", region_name="us-east-1"), "fast")]
     # Between the slow run's read and its claim
-    ssm.meta.events.register("provide-client-params.ssm.PutParameter", lambda **_: fast.pop().take() if fast else None)
-    holder = lock(ssm, "slow").take()
+    ssm.meta.events.register(
+        "provide-client-params.ssm.PutParameter", lambda **_: fast.pop().acquire() if fast else None
+    )
+    holder = lock(ssm, "slow").acquire()
     assert holder is not None and holder["user"] == "fast"
     assert (lock(ssm, "fast").renew(), names(ssm)) == (True, [f"{PATH}/lock"])
 
 
 def test_the_wait_for_a_parameter_that_exists_and_cannot_be_read_is_bounded(ssm: Any) -> None:
-    assert lock(ssm, "gone").take() is None
+    assert lock(ssm, "gone").acquire() is None
     ssm.meta.events.register("provide-client-params.ssm.GetParameter", lambda **_: {"Name": "/absent"})
     with pytest.raises(TimeoutError, match="neither renewed nor released"):
-        state_lock.take(lock(ssm, "next"), state_lock.me(2), patience=0, again=0.05, limit=0.3)
+        state_lock.acquire(lock(ssm, "next"), state_lock.identity_of(2), patience=0, interval=0.05, limit=0.3)
 
 
 @pytest.mark.parametrize(("failures", "hangs", "lost"), [(1, False, False), (1000, False, True), (1, True, True)])
 def test_errors_are_tolerated_until_the_lease_expires(ssm: Any, failures: int, hangs: bool, lost: bool) -> None:
     held, left, over = lock(ssm, "held"), iter(range(failures)), threading.Event()
-    assert held.take() is None
+    assert held.acquire() is None
 
     def fail(**_: Any) -> None:
         if next(left, None) is not None:
@@ -145,7 +150,7 @@ def test_errors_are_tolerated_until_the_lease_expires(ssm: Any, failures: int, h
 
     ssm.meta.events.register("provide-client-params.ssm.GetParameter", fail)
     end = time.monotonic() + 3
-    reason = state_lock.keep(held, lambda seconds: over.wait(seconds) or time.monotonic() > end, lease=2, renewal=0.1)
+    reason = state_lock.hold(held, lambda seconds: over.wait(seconds) or time.monotonic() > end, lease=2, renewal=0.1)
     over.set()
     assert ("could not be renewed" in reason) is lost
 
@@ -154,7 +159,7 @@ _LOSING = """
 - hosts: localhost
   gather_facts: false
   tasks:
-    - lambdafs.cluster.deployment_state:
+    - lambdafs.cluster._deployment_state:
         {directory: "{{ playbook_dir }}", store: parameter_store, path: /test, region: us-east-1, lock: true}
     - ansible.builtin.command:
         argv:
@@ -185,8 +190,8 @@ def test_a_run_that_loses_its_lock_ends(tmp_path: Path) -> None:
 
 
 def test_another_process_of_the_same_id_is_another_run() -> None:
-    own = state_lock.me(os.getpid())
-    assert state_lock.is_same_run(own, state_lock.me(os.getpid()))
+    own = state_lock.identity_of(os.getpid())
+    assert state_lock.is_same_run(own, state_lock.identity_of(os.getpid()))
     assert not state_lock.is_same_run(own, own | {"started": "1"})
 
 

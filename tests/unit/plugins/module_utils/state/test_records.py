@@ -6,12 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import Identity, write_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_record import record_operations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import read_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import in_file
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._release import check_release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.identity import Identity, write_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.identity_check import check_identity
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.operation_record import record_operations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.operation_tags import read_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.records import in_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.release import check_release
 
 SITE = {"playbook": "site", "tags": ["all"], "is_complete": True}
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._release import TAG, check_release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.release import TAG, check_release
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

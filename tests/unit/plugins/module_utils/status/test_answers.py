@@ -1,6 +1,6 @@
 """The results of the status role's tasks, as the report needs them."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers import status_answers, status_schema
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.answers import status_answers, status_schema
 
 SETTINGS = {"database": "hops", "deployments": 4, "file_systems": {"λFS": "hops", "HopsFS": "hops"}}
 

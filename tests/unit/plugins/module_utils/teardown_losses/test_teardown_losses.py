@@ -7,8 +7,8 @@ import re
 import shlex
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import HOSTS_FILE, Record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.host import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.host import KEPT_RESULTS, inspect_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.plan import (
     aws_teardown_losses,

@@ -10,17 +10,17 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._marks import read_marks
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.marks import read_marks
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.operation_tags import (
     HIDDEN,
     read_record,
     tags_to_finish,
     tags_to_start,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._findings import Evidence, Stage, findings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._plan import plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._table import Run, decide
+from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.findings import Evidence, Stage, findings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.plan import plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.table import Run, decide
 from ansible_collections.lambdafs.cluster.plugins.modules._ndb_marks_info import ARGUMENT_SPEC
 
 from tests.repository import ROOT

@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._data_volume import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.data_volume import (
     Host,
     find_device,
     plan_mounts,

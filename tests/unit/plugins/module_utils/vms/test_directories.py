@@ -5,7 +5,7 @@ import tempfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.directories import (
     Directory,
     Service,
     directory_problems,

@@ -5,7 +5,7 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._file_system_growth import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.file_system_growth import (
     GrowthError,
     disk_of,
     grow,

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import differing_files, fingerprints
-from ansible_collections.lambdafs.cluster.plugins.modules import vm_files
+from ansible_collections.lambdafs.cluster.plugins.modules import _vm_files as vm_files
 
 from tests.unit.plugins.modules.running import run
 

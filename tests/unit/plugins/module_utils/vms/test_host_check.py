@@ -5,8 +5,8 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._host_check import COMMAND, findings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.failure_text import failure_text
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.host_check import COMMAND, findings
 from hypothesis import given
 from hypothesis import strategies as st
 

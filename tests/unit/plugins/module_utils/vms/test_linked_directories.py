@@ -1,15 +1,15 @@
 """A directory setting may name a link to a directory on another disk."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.mounts import mount_entry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_directory import sql_data_dir
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.directories import (
     Directory,
     Service,
     directory_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
-from ansible_collections.lambdafs.cluster.plugins.modules import vm_files
+from ansible_collections.lambdafs.cluster.plugins.modules import _vm_files as vm_files
 
 from tests.unit.plugins.modules.running import run
 from tests.unit.roles.role_templates import content_of, on_server

@@ -4,7 +4,7 @@ import json
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.operator_keys import (
     marked_keys,
     operator_key_changes,
     operator_key_problems,

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import is_shared
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_config import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_config import (
     CONFIG_FILE,
     Access,
     Vm,

@@ -3,7 +3,7 @@
 import time
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._unit_drift import unit_drift
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.unit_drift import unit_drift
 
 
 def unit(command, age):

@@ -1,7 +1,7 @@
 """The reasons not to install or start a ZooKeeper server."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.checks import (
     host_problems,
     settings_problems,
     zookeeper_ensemble_problems,

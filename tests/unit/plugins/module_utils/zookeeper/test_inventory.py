@@ -4,9 +4,12 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.inventory import problems
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import zookeeper_servers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.inventory import (
+    describe_servers,
+    server_problems,
+)
 
+PORTS = {"client": 2181, "quorum": 2888, "election": 3888}
 HOSTVARS: dict[str, dict[str, Any]] = {
     "zk-a": {"lambdafs_index": "2", "private_ip_address": "10.0.0.1", "ansible_host": "198.51.100.1"},
     "zk-b": {"lambdafs_index": "0", "private_ip_address": "10.0.0.2"},
@@ -17,14 +20,14 @@ HOSTVARS: dict[str, dict[str, Any]] = {
 
 
 def test_ids_come_from_the_index_and_not_from_the_order() -> None:
-    servers = zookeeper_servers(["zk-a", "zk-b", "zk-c"], HOSTVARS, first_id=1)
+    servers = describe_servers(["zk-a", "zk-b", "zk-c"], HOSTVARS, 1, PORTS)
     assert [(server["name"], server["id"], server["host"]) for server in servers] == [
         ("zk-b", 1, "10.0.0.2"),
         ("zk-c", 2, "10.0.0.3"),
         ("zk-a", 3, "10.0.0.1"),
     ]
     assert servers[0]["line"] == "server.1=10.0.0.2:2888:3888:participant;2181"
-    assert problems(servers) == []
+    assert server_problems(servers) == []
 
 
 @pytest.mark.parametrize(
@@ -46,4 +49,4 @@ def test_ids_come_from_the_index_and_not_from_the_order() -> None:
     ],
 )
 def test_an_invalid_ensemble_is_reported_with_the_reason(names: list[str], expected: list[str]) -> None:
-    assert problems(zookeeper_servers(names, HOSTVARS)) == expected
+    assert server_problems(describe_servers(names, HOSTVARS, 0, PORTS)) == expected

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.plan import zookeeper_tier_plan
 
 SERVERS = [{"id": number, "name": name, "line": f"server.{number}={name}"} for number, name in enumerate("abc")]
 LINES = [server["line"] for server in SERVERS]

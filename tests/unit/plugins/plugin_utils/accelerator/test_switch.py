@@ -8,9 +8,9 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.callback.accelerator import CallbackModule
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator import switch
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._cache import cache_directory
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._patch import Patch, Replacement, Unavailable
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import is_tested_core
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.cache import cache_directory
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.patch import Patch, Replacement, Unavailable
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.scope import is_tested_core
 
 from tests.repository import ROOT
 

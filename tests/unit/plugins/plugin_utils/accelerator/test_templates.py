@@ -13,7 +13,7 @@ from ansible._internal._templating import _jinja_bits as bits
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator import _scope, _templates
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator import scope, templates
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.switch import _apply
 
 TEMPLATES = (
@@ -47,18 +47,18 @@ def results(file: Path) -> list[Any]:
 @pytest.fixture
 def own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """A role's file that has all templates, in a collection of its own."""
-    monkeypatch.setattr(_scope, "COLLECTION", tmp_path)
+    monkeypatch.setattr(scope, "COLLECTION", tmp_path)
     monkeypatch.setattr("sys.dont_write_bytecode", False)
     file = tmp_path / "roles" / "main.yml"
     file.parent.mkdir()
     file.write_text("\n".join([*TEMPLATES, *CONDITIONS]), encoding="utf-8")
     yield file
-    _scope.is_own_file.cache_clear()
+    scope.is_own_file.cache_clear()
 
 
 def cached_results(file: Path, directory: Path) -> list[Any]:
     """The results in a process that has the cache's files and nothing in memory."""
-    with patch.object(_templates, "cache_directory", return_value=directory), _apply([_templates.patch()]):
+    with patch.object(templates, "cache_directory", return_value=directory), _apply([templates.patch()]):
         return results(file)
 
 

@@ -9,8 +9,8 @@ from ansible._internal._templating import _lazy_containers as lazy
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator import _variables
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._patch import Unavailable
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator import variables as variables_module
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.patch import Unavailable
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.switch import _apply
 
 INCLUDED = "{{ nested }} {{ local | default('none') }}{% macro greet() %}{{ name }}{% endmacro %}"
@@ -61,14 +61,14 @@ def test_results_and_errors_are_the_same(tmp_path, text, fails):
     (tmp_path / "included.j2").write_text(INCLUDED, encoding="utf-8")
     plain = render(text, tmp_path)
     assert isinstance(plain, type) == fails
-    with _apply([_variables.patch()]):
+    with _apply([variables_module.patch()]):
         assert render(text, tmp_path) == plain
 
 
 def test_variables_that_are_not_read_cost_nothing(tmp_path, monkeypatch):
     wrapped, initialize = count(), lazy._LazyValue.__init__
     monkeypatch.setattr(lazy._LazyValue, "__init__", lambda self, value: (next(wrapped), initialize(self, value))[1])
-    with _apply([_variables.patch()]):
+    with _apply([variables_module.patch()]):
         assert render("{{ nested }}", tmp_path, **{f"unread_{number}": number for number in range(1000)}) == "x2"
     assert 3 <= next(wrapped) < 100
 
@@ -76,4 +76,4 @@ def test_variables_that_are_not_read_cost_nothing(tmp_path, monkeypatch):
 def test_another_wrapper_fails_the_self_check(monkeypatch):
     monkeypatch.setattr(lazy, "_LazyValue", lambda value, options: None)
     with pytest.raises(Unavailable, match="expected"):
-        _variables.patch()
+        variables_module.patch()

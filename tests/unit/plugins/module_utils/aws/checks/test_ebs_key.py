@@ -4,7 +4,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_key import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.ebs_key import (
     LAUNCH_ACTIONS,
     KeyAccess,
     KeyUsers,

@@ -4,10 +4,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import (
-    disabled_region_problem,
-    unknown_region_problem,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     Image,
     Tier,
@@ -26,6 +22,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     vcpu_problem,
     withdrawn_images_warning,
     zones_by_type,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.request_advice import (
+    disabled_region_problem,
+    unknown_region_problem,
 )
 
 ZONES = [{"ZoneName": f"us-east-1{letter}", "State": "available"} for letter in "cab"]

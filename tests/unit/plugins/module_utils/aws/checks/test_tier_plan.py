@@ -1,7 +1,7 @@
 """The instances that the preflight checks and prices."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.tier_plan import tier_plan
 
 TIERS = "zookeeper ndb_mgmd ndb_datanode ndb_sql driver_lambdafs driver_hopsfs client hopsfs_client hopsfs_namenode"
 EACH = {"count": "1", "instance_type": "m5.large", "ami": "", "root_volume_gib": "32", "disk_gib": "20"}

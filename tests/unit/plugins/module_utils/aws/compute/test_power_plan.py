@@ -1,7 +1,7 @@
 """A stop finds the deployment's instances whatever their tags, and names those that it has missed."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.power_plan import (
     instances_of,
     still_running,
     unsafe_writers,

@@ -1,7 +1,7 @@
 """Instances whose tags were edited are repaired only where their identity is certain."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.tag_drift import tag_drift
 
 OWNER = {"Cluster": "lambdafs", "Project": "LambdaFS"}
 TAGS = {"Name": "data-1", "Component": "NDB_DataNodeVM", "Index": "1"}

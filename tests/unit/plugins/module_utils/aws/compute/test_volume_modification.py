@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_modification import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.volume_modification import (
     expected_end,
     modify_volumes,
 )

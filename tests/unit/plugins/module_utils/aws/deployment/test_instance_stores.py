@@ -1,7 +1,7 @@
 """An instance counts as having an instance store unless EC2 reports that its type has none."""
 
 import boto3
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._instance_stores import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.instance_stores import (
     with_instance_stores,
 )
 from botocore import UNSIGNED

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._search import search_deployment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.search import search_deployment
 from moto import mock_aws
 from moto.core import DEFAULT_ACCOUNT_ID
 from moto.ec2.models import ec2_backends

@@ -1,6 +1,6 @@
 """Only new roles get the permissions boundary. tests/unit/roles/test_aws_roles.py covers the comparison."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.role_plan import iam_role_plan
 
 
 def test_only_a_new_role_gets_the_boundary():

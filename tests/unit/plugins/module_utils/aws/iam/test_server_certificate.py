@@ -23,13 +23,17 @@ class Iam:
         self.found = dict.fromkeys(names, path)
         self.uploads: list[dict[str, Any]] = []
 
-    def list_server_certificates(self, PathPrefix: str, Marker: str = "0") -> dict[str, Any]:  # noqa: N803
-        everything = sorted(self.found.items())
-        page = everything[int(Marker) : int(Marker) + 1]
-        listed = [{"ServerCertificateName": name, "Path": path, "Arn": f"arn:{name}"} for name, path in page]
-        following = int(Marker) + 1
-        more = {"IsTruncated": True, "Marker": str(following)} if following < len(everything) else {}
-        return {"ServerCertificateMetadataList": listed, **more}
+    def can_paginate(self, operation: str) -> bool:
+        return operation == "list_server_certificates"
+
+    def get_paginator(self, _operation: str) -> Iam:
+        return self
+
+    def paginate(self, PathPrefix: str) -> list[dict[str, Any]]:  # noqa: N803
+        return [
+            {"ServerCertificateMetadataList": [{"ServerCertificateName": name, "Path": path, "Arn": f"arn:{name}"}]}
+            for name, path in sorted(self.found.items())
+        ]
 
     def upload_server_certificate(self, **given: Any) -> dict[str, Any]:
         self.uploads.append(given)

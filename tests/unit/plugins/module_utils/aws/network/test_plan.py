@@ -1,7 +1,7 @@
 """The network plan reports a part as current only if it matches the settings."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.plan import network_plan
 
 TAGS = {"Project": "LambdaFS", "Cluster": "ours"}
 WANTED = {

@@ -4,11 +4,11 @@ from datetime import date
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network import _ssh_access
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._security_group_plan import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network import ssh_access
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.security_group_plan import (
     security_group_plan,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.ssh_access import (
     DESCRIPTION,
     allow_ssh,
     rules_with_address,
@@ -43,7 +43,7 @@ def test_the_network_stage_dates_rules_so_that_they_expire():
 
 
 def test_a_failed_address_lookup_is_a_warning_with_its_cause(monkeypatch, tmp_path):
-    monkeypatch.setattr(_ssh_access, "own_group", lambda _ec2, _params: {"id": "sg-1"})
+    monkeypatch.setattr(ssh_access, "own_group", lambda _ec2, _params: {"id": "sg-1"})
     (tmp_path / "page").write_text("<html>", encoding="ascii")
     params = {"group_name": "group", "cidrs": [], "address_url": (tmp_path / "page").as_uri()}
     warnings = []
@@ -57,8 +57,8 @@ def test_a_run_without_the_configured_ranges_adds_no_address(monkeypatch):
         "id": "sg-1",
         "ip_permissions": [{"ip_protocol": "tcp", "from_port": 22, "to_port": 22, "ip_ranges": ranges}],
     }
-    monkeypatch.setattr(_ssh_access, "own_group", lambda _ec2, _params: group)
-    monkeypatch.setattr(_ssh_access, "_own_address", lambda _url: "192.0.2.1")
+    monkeypatch.setattr(ssh_access, "own_group", lambda _ec2, _params: group)
+    monkeypatch.setattr(ssh_access, "_own_address", lambda _url: "192.0.2.1")
     task, warnings = SimpleNamespace(params={"cidrs": [], "address_url": ""}, client=str, check_mode=True), []
     assert allow_ssh(task, warnings.append)["changed"] is False
     assert OTHER in warnings[0]

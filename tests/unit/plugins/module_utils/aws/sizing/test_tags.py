@@ -2,9 +2,9 @@
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._live import live_sizing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing.live import live_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing.pending import pending_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing.tags import (
     STAGES,
     changed_tags,
     decode,

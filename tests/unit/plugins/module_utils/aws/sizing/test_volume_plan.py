@@ -1,7 +1,7 @@
 """Volumes grow and get faster; they never shrink."""
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._volume_plan import volume_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing.volume_plan import volume_plan
 
 INSTANCE = {
     "id": "i-1",

@@ -1,6 +1,6 @@
 """The record of the names in lambdafs_tags."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags.plan import (
     record_changes,
     recorded_names,
     removed_tags,

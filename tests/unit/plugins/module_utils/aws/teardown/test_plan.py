@@ -3,7 +3,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.order import NEEDED_BY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
     STAGES,
     describe,

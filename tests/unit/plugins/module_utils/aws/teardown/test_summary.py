@@ -1,6 +1,6 @@
 """The overview of a teardown and the order of its stages."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.summary import teardown_plan
 
 IDENTITY = {"text": "cluster ours", "directory": "/state", "was_seen": True}
 

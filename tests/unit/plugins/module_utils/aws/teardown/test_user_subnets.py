@@ -5,10 +5,10 @@ from types import SimpleNamespace
 import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment import listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._info import deployment_info
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.info import deployment_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import source_ranges
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.balancer import source_ranges
 from moto import mock_aws
 
 from lab.aws import moto_fixes

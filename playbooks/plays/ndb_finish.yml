@@ -1,0 +1,86 @@
+---
+# NDB after ndb_start.yml, in the order that its protocol demands
+- name: Wait for the data nodes to start
+  hosts: ndb_datanode
+  <<: &on_vms
+    become: true
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
+    tags: [configure, ndb]
+    roles:
+      - role: lambdafs.cluster.members
+  tasks:
+    - name: End the play if all data nodes are up to date
+      ansible.builtin.meta: end_play
+      when: _ndb_datanode_steps.values() is not any
+      tags: [service]
+    - name: Wait for the data nodes, and restart them one per node group if needed
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_datanode
+        tasks_from: finish.yml
+        public: true
+
+- name: Set up the SQL nodes
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  <<: *on_vms
+  tasks:
+    - name: End the run if a host has failed
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+      tags: [service, health]
+    - name: Configure and start the SQL nodes
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: run.yml
+
+# The SQL nodes must know a data node before it starts, or it disconnects them
+- name: Start new data nodes
+  hosts: ndb_datanode
+  <<: *on_vms
+  tasks:
+    - name: End the play if there are no new data nodes
+      ansible.builtin.meta: end_play
+      when: _ndb_datanode_cluster is not defined or _ndb_datanode_cluster.newcomer_ids | length == 0
+      tags: [service]
+    - name: Start the new data nodes
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.ndb_datanode
+        tasks_from: new_nodes.yml
+        apply:
+          tags: [configure, ndb, service]
+      tags: [service]
+
+- name: Redistribute data to added data nodes, if any
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  <<: *on_vms
+  tasks:
+    - name: Create the node groups and reorganize the tables
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: grow.yml
+
+- name: Record the node groups of new data nodes
+  hosts: ndb_mgmd:!left_out
+  <<: *on_vms
+  tasks:
+    - name: Update the NDB configuration
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_mgmd
+        tasks_from: record_node_groups.yml
+
+# A restore needs everything up to here, and nothing that follows may touch its tables
+- name: Check that no restore is unfinished
+  ansible.builtin.import_playbook: unfinished.yml
+  vars:
+    _state_checkpoint: second
+
+- name: Create or migrate the metadata schema
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  <<: *on_vms
+  tasks:
+    - name: Create or migrate the schema
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: schema.yml

@@ -1,0 +1,114 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Controller side of M(lambdafs.cluster._experiment_info): no connection."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ..module_utils.benchmark.rate_limiter import UNTHROTTLED
+from ..module_utils.common.advice import file_advice
+from ..module_utils.experiment.builds import build_warnings, register_builds
+from ..module_utils.experiment.capacity import peak_inodes
+from ..module_utils.experiment.directory import DEFINITION, read_definition
+from ..module_utils.experiment.earlier_formats import earlier_folder, has_earlier_format, has_earlier_mix
+from ..module_utils.experiment.figure import figure_problem
+from ..module_utils.experiment.file import (
+    COMMON,
+    MAX_BYTES,
+    SETTINGS,
+    ExperimentError,
+    read_experiment,
+    repeated_file,
+    setting_defaults,
+)
+from ..module_utils.experiment.matching import check_throughputs
+from ..module_utils.experiment.notices import moved_notices, stored_notices
+from ..module_utils.experiment.plan import estimate, paths_of, plan_of
+from ..module_utils.experiment.results import read_results
+from ..module_utils.file_system.hadoop_properties import WRITE_ONLY_DEPLOYMENTS
+
+
+class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
+    """Read an experiment's file and its results directory."""
+
+    TRANSFERS_FILES = False
+    _requires_connection = False
+    _supports_check_mode = True
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the module's documented result."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        _validation, given = self.validate_argument_spec(
+            {
+                "file": {"type": "path", "required": True},
+                "folder": {"type": "path", "required": True},
+                "deployment": {"type": "dict", "required": True},
+                "builds": {"type": "dict", "default": {}},
+                "build_label": {"type": "str", "default": ""},
+                "write_only_deployments": {"type": "int", "default": WRITE_ONLY_DEPLOYMENTS},
+                "clients": {"type": "dict", "default": {}},
+                "hourly_prices": {"type": "dict", "default": {}},
+            }
+        )
+        file = Path(given["file"])
+        try:
+            with file.open("rb") as stream:
+                content = stream.read(MAX_BYTES + 1)
+            definition = read_experiment(content, str(file))
+            definition |= {key: given[key] for key in ("deployment", "write_only_deployments")}
+            directory = Path(given["folder"]) / definition["name"]
+            stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
+            definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
+            earlier = has_earlier_format(stored) or has_earlier_mix(stored, definition)
+            results = [] if earlier else read_results(directory)
+            check_throughputs(definition, results)
+            notices, earlier_tables = stored_notices(definition, stored, results, directory)
+            if earlier:
+                notices += moved_notices(read_results(directory), earlier_folder(directory))
+        except OSError as error:
+            advice = file_advice(error, "correct experiment_file")
+            msg = f"{error.filename} cannot be read ({error.strerror}), expected the file of an experiment: {advice}"
+            return result | {"failed": True, "msg": msg}
+        except ExperimentError as error:
+            return result | {"failed": True, "msg": "\n".join(error.problems)}
+        for warning in build_warnings(definition):
+            Display().warning(warning)
+        distribution = definition["operations"].get("random_workload", {}).get("workload_distribution")
+        if distribution in UNTHROTTLED:
+            Display().warning(
+                f"The benchmark utility has no rate limiter for workload_distribution {distribution}, so the workload"
+                " runs unthrottled and has no timeline: use PARETO or POISSON for a limited rate"
+            )
+        unused, default = "workload_warmup_wait_ms", setting_defaults()["workload_warmup_wait_ms"]
+        wait = definition["operations"].get("random_workload", {}).get(unused, default)
+        if wait != default or unused in (definition.get("axis") or {}):
+            Display().warning(f"{unused} has no effect, because upstream's benchmark utility never uses it: remove it")
+        plan = plan_of(definition, results)
+        present = {system: int(count) for system, count in given["clients"].items()}
+        remaining = estimate(plan, results, present)
+        prices = given["hourly_prices"]
+        client_usd = sum(hours * float(prices.get(group, 0)) for group, hours in remaining["client_hours"].items())
+        return result | {
+            "changed": False,
+            "file": str(file),
+            "repeated_file": repeated_file(content, str(file), definition["name"]),
+            "definition": definition,
+            "folder": str(directory),
+            "earlier_format": earlier,
+            "earlier_folder": str(earlier_folder(directory)),
+            "earlier_tables": earlier_tables,
+            "notices": notices,
+            "plan": plan,
+            "estimate": remaining | {"client_usd": client_usd, "inodes": peak_inodes(definition, plan)},
+            "paths": {system: paths_of(definition, system, results) for system in definition["systems"]},
+            "figure_problem": figure_problem(),
+            "defaults": {
+                key: setting_defaults()[key] for key in [*COMMON, *(key for keys in SETTINGS.values() for key in keys)]
+            },
+        }

@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a benchmark writes into its run directory on a host."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from ..common.advice import abridged
+from ..vms.edits import is_directory
+
+RUN_DIR = "/var/tmp/lambdafs-benchmark"  # noqa: S108 - each run creates it again
+_FILES = (
+    *("benchmark_leader.py", "benchmark_namenodes.py", "plan.json", "paths.txt"),
+    *("outcome.json", "outcome.new", "leader.log", "follower.log"),
+)
+_SHOWN = 5
+
+
+def run_paths(directory: Path) -> list[Path]:
+    """The paths of a run that exist, each before its directory. No link is followed or listed."""
+    if not is_directory(directory):
+        return []
+    caches = list(filter(is_directory, [directory / "__pycache__"]))
+    files = [directory / name for name in _FILES]
+    files += [file for cache in caches for file in cache.glob("benchmark_namenodes.*.pyc")]
+    return [*(file for file in files if file.is_file() and not file.is_symlink()), *caches, directory]
+
+
+def plan_removal(directory: Path) -> tuple[list[Path], str]:
+    """The paths to delete, in that order, and why the directory stays, if it does."""
+    own = run_paths(directory)
+    if own:
+        others = sorted({entry for path in own if path.is_dir() for entry in path.iterdir()} - {*own})
+    else:
+        others = [directory] if directory.exists() or directory.is_symlink() else []
+    if not others:
+        return own, ""
+    return [path for path in own if all(path not in other.parents for other in others)], (
+        f"Found {abridged(list(map(str, others)), _SHOWN)}, which no benchmark has written; expected only a "
+        f"benchmark's files in {directory}: move that away before the next benchmark"
+    )

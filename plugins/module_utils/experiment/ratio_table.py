@@ -1,0 +1,292 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The table of ratios, as text for a terminal and as CSV."""
+
+from __future__ import annotations
+
+import csv
+import io
+import textwrap
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from statistics import fmean
+
+from ..benchmark.cpu_use import SATURATED_PERCENT
+from ..common.advice import pip_install
+from ..common.table import aligned
+from .axis import label_of, value_text
+from .captions import (
+    OPERATION_NAMES,
+    SYSTEM_NAMES,
+    condition_notes,
+    latency_notes,
+    plain_series_name,
+    throughput_notes,
+    warning_of,
+)
+from .paper import LATENCY, THROUGHPUT, design_notes, differences, differences_text, paper_figure
+from .ratios import CONFIDENCE, NO_SCIPY, NO_VARIATION, ONE_RUN, Comparison, Ratio, Runs, comparisons_of
+from .report import Row, grouped, size_of, values_of
+from .saturation import QUEUE_LIMIT, at_limit, limiting_wait_ms, may_scale_out, saturated_tiers, saturation_notes
+
+_WIDTH = 110
+_MISSING = "-"
+_SIZES = {"clients": "client VMs", "namenodes": "NameNodes"}
+_COLUMNS = (
+    "series",
+    "baseline",
+    "operation",
+    "axis",
+    "axis_value",
+    "baseline_axis_value",
+    "metric",
+    "ratio",
+    "ci_low",
+    "ci_high",
+    "runs",
+    "baseline_runs",
+    "note",
+    "saturated",
+    "baseline_saturated",
+    "paper_ratio",
+    "paper_figure",
+    "paper_differences",
+    "caveat",
+    "discarded",
+    "baseline_discarded",
+    "peak_namenodes",
+    "baseline_peak_namenodes",
+    "scaled_out",
+    "baseline_scaled_out",
+    "deployments_at_limit",
+    "loaded_deployments",
+    "baseline_deployments_at_limit",
+    "baseline_loaded_deployments",
+)
+
+
+def ratio_tables(
+    rows: Sequence[Row], discarded: Mapping[str, int] | None = None, omissions: Sequence[str] = ()
+) -> dict[str, str]:
+    """The table by its format, txt and csv.
+
+    Args:
+        discarded: each system's invalid runs, also of points without rows.
+        omissions: notes about valid runs that are not among the rows.
+    """
+    comparisons = comparisons_of(rows)
+    lines = [*_lines(comparisons, rows, discarded or {}), *(line for one in omissions for line in ("", *_wrapped(one)))]
+    return {"txt": "".join(f"{line}\n" for line in lines), "csv": _csv(comparisons, rows)}
+
+
+def _discarded(runs: Sequence[Row]) -> int:
+    return runs[0].discarded_runs
+
+
+def _peak(runs: Sequence[Row]) -> int | None:
+    return max(filter(None, (row.peak_namenodes for row in runs)), default=None)
+
+
+def _scaled_out(runs: Sequence[Row]) -> bool | None:
+    """Whether λFS scaled out in any of the runs."""
+    found = {row.scaled_out for row in runs}
+    return True if True in found else False if found == {False} else None
+
+
+def _names(one: Comparison, rows: Sequence[Row]) -> tuple[str, str]:
+    several = len({row.experiment for row in rows}) > 1
+    series, baseline = (
+        plain_series_name(runs[0], with_experiment=several, among=rows) for runs in (one.runs, one.baseline)
+    )
+    return series, baseline
+
+
+def _axis(rows: Sequence[Row]) -> tuple[str, str]:
+    """The column of the results that has the values of the axis, and the name of the axis."""
+    size = size_of(rows)
+    return size, rows[0].axis if size == "axis_value" else size
+
+
+def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
+    size, axis = _axis(rows)
+    text = io.StringIO()
+    writer = csv.writer(text, lineterminator="\n")
+    writer.writerow(_COLUMNS)
+    for one in comparisons:
+        figure, both = paper_figure(one.runs[0]), [*one.runs, *one.baseline]
+        point = (one.runs[0].operation, axis, one.runs[0].place(size), one.baseline[0].place(size))
+        for column, ratio in one.ratios.items():
+            numbers = (f"{number:.6g}" if number else "" for number in (ratio.value, *(ratio.interval or (None, None))))
+            paper = (
+                (one.paper[column], figure.name, differences_text(figure, both)) if column in one.paper else ("",) * 3
+            )
+            own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
+            sides = (of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline))
+            limits = (*at_limit(one.runs), *at_limit(one.baseline))
+            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides, *limits))
+    return text.getvalue()
+
+
+def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Mapping[str, int]) -> Iterator[str]:
+    size, axis = _axis(rows)
+    axis = _SIZES.get(axis) or label_of(axis)
+    tables: dict[str, list[Comparison]] = {}
+    for one in comparisons:
+        series, baseline = _names(one, rows)
+        if series == baseline:
+            baseline = f"itself at {value_text(one.baseline[0].place(size))}"
+        tables.setdefault(f"{series} against {baseline}, by {axis}", []).append(one)
+    if not comparisons:
+        yield from ("No ratios: they need two systems or builds under the same load, or two values of an axis.", "")
+    if warning := warning_of(rows):
+        yield from (warning, "")
+    for title, own in tables.items():
+        yield from (title, *_table(own, size), "")
+    compared = [runs for one in comparisons for runs in (one.runs, one.baseline)]
+    if others := _other_points(rows, compared, size):
+        yield from (f"Without a ratio, by {axis}", *_point_table(others, rows, size), "")
+    counts = (f"{count} run{'s' * (count > 1)} of {SYSTEM_NAMES[system]}" for system, count in discarded.items())
+    notes = [
+        *[f"Discarded as invalid: {', '.join(counts)}."] * bool(discarded),
+        *condition_notes(rows),
+        *saturation_notes(rows),
+        *throughput_notes(rows),
+        *latency_notes(rows),
+    ]
+    for note in (*_interval_notes(comparisons), *_limit_legend([*compared, *others]), " ".join(notes)):
+        yield from _wrapped(note)
+    yield from _paper_lines(comparisons)
+
+
+def _other_points(rows: Sequence[Row], compared: Sequence[Runs], size: str) -> list[list[Row]]:
+    """The runs of each point that is in no comparison."""
+
+    def point(row: Row) -> Hashable:
+        return row.series(), row.operation, row.place(size)
+
+    shown = {point(runs[0]) for runs in compared}
+    return grouped((row for row in rows if point(row) not in shown), point)
+
+
+def _point_table(points: Sequence[Runs], rows: Sequence[Row], size: str) -> list[str]:
+    """A line for each point, with its means."""
+    several = len({row.experiment for row in rows}) > 1
+    columns = [
+        ["series", *(plain_series_name(runs[0], with_experiment=several, among=rows) for runs in points)],
+        ["operation", *(OPERATION_NAMES[runs[0].operation] for runs in points)],
+        ["at", *(value_text(runs[0].place(size)) for runs in points)],
+        ["runs", *(str(len(runs)) for runs in points)],
+    ]
+    for column, title in {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)"}.items():
+        values = (values_of(runs, column) for runs in points)
+        columns.append([title, *(_number(fmean(own) if own else None) for own in values)])
+    return _aligned([*columns, *_limit_columns([(runs,) for runs in points])])
+
+
+def _wrapped(text: str) -> list[str]:
+    return textwrap.wrap(text, _WIDTH, break_long_words=False, break_on_hyphens=False)
+
+
+def _table(comparisons: Sequence[Comparison], size: str) -> list[str]:
+    """A line for each point. An optional column appears only if it has a value."""
+    operations = list(dict.fromkeys(one.runs[0].operation for one in comparisons))
+    ordered = sorted(comparisons, key=lambda one: operations.index(one.runs[0].operation))
+    columns = [
+        ["operation", *(OPERATION_NAMES[one.runs[0].operation] for one in ordered)],
+        ["at", *(value_text(one.place(size)) for one in ordered)],
+        ["runs", *("{}/{}".format(*one.ratios[THROUGHPUT].runs) for one in ordered)],
+    ]
+    sides = [(one.runs, one.baseline) for one in ordered]
+    if any(_discarded(runs) for pair in sides for runs in pair):
+        columns.append(["discarded", *("{}/{}".format(*map(_discarded, pair)) for pair in sides)])
+    for column, title in {THROUGHPUT: "throughput", LATENCY: "mean latency"}.items():
+        columns.append([title, *(_number(one.ratios[column].value) for one in ordered)])
+        columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
+        if any(column in one.paper for one in ordered):
+            columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
+    return _aligned([*columns, *_limit_columns(sides)])
+
+
+def _limit_columns(lines: Sequence[Sequence[Runs]]) -> Iterator[list[str]]:
+    """The columns that show what limited the points of each line, unless they would be empty."""
+    for title, text_of in (
+        ("peak NameNodes", _peak_text),
+        ("at limit", _at_limit_text),
+        ("saturated", saturated_tiers),
+        ("queue", _queue_text),
+    ):
+        cells = [[text_of(runs) for runs in line] for line in lines]
+        if any(map(any, cells)):
+            yield [title, *(" / ".join(text or _MISSING for text in line) for line in cells)]
+
+
+def _peak_text(runs: Sequence[Row]) -> str:
+    note = " (no scale-out)" if _scaled_out(runs) is False and may_scale_out(runs[0]) else ""
+    return f"{_peak(runs)}{note}" if _peak(runs) else ""
+
+
+def _queue_text(runs: Sequence[Row]) -> str:
+    wait = limiting_wait_ms(runs)
+    return "" if wait is None else f"{wait:.0f} ms"
+
+
+def _at_limit_text(runs: Sequence[Row]) -> str:
+    limited, loaded = at_limit(runs)
+    return "" if limited is None else f"{limited} of {loaded}"
+
+
+def _aligned(columns: Iterable[Sequence[str]]) -> list[str]:
+    return aligned(list(zip(*columns, strict=True)), "  ")
+
+
+def _number(value: float | None) -> str:
+    if value is None:
+        return _MISSING
+    return f"{value:#.3g}" if value < 99.95 else f"{value:.0f}"
+
+
+def _interval(ratio: Ratio) -> str:
+    return " to ".join(map(_number, ratio.interval)) if ratio.interval else ratio.note
+
+
+def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
+    if not comparisons:
+        return
+    yield (
+        "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
+        " interval (CI) that includes 1 does not establish a difference. It covers only the variation between"
+        " repetitions, which run back to back on the same NameNodes: not that between restarts, VMs or hours. To see"
+        " those, measure the baseline twice (docs/comparison.md)."
+    )
+    reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
+    if ONE_RUN in reasons:
+        yield "One run gives no interval: set repetitions to 3 or more."
+    if NO_VARIATION in reasons:
+        yield "Repetitions that all have the same ratio give no interval."
+    if NO_SCIPY in reasons:
+        yield f"scipy is not installed, expected it for the intervals: {pip_install('requirements-figures.txt')}"
+
+
+def _limit_legend(points: Sequence[Runs]) -> Iterator[str]:
+    if any(map(_at_limit_text, points)):
+        yield "At limit: of the deployments that serve the operation, those with all the NameNodes that they may have."
+    if any(map(saturated_tiers, points)):
+        yield (
+            f"Saturated: the tiers with a member at {SATURATED_PERCENT}% CPU or more, for a ratio those of the series /"
+            f' the baseline; "{_MISSING}" where the samples allow no verdict.'
+        )
+    if any(map(_queue_text, points)):
+        yield f"Queue: the mean wait at the points that were {QUEUE_LIMIT}."
+
+
+def _paper_lines(comparisons: Sequence[Comparison]) -> Iterator[str]:
+    """For each figure whose ratios the table quotes, how the compared runs differ from it."""
+    quoted: dict[str, list[Row]] = {}
+    for one in comparisons:
+        if one.paper:
+            quoted.setdefault(paper_figure(one.runs[0]).name, []).extend([*one.runs, *one.baseline])
+    for own in quoted.values():
+        figure = paper_figure(own[0])
+        yield from ("", f"The paper's ratios are from its figure {figure.name}: {figure.meaning}.")
+        if found := differences(figure, own):
+            yield from _aligned(zip(("difference", "here", "paper"), *found, strict=True))
+        yield from _wrapped(" ".join(design_notes(figure, own)))

@@ -1,0 +1,193 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Writes the report of experiments: their tables, figures and manifest."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from ..aws.prices import Prices
+from ..common.advice import file_advice
+from .captions import renamed
+from .directory import (
+    EARLIER,
+    LATENCY_TABLE,
+    MANIFEST,
+    TABLE,
+    TIMELINE_TABLE,
+    stored_manifest,
+    stored_rows,
+    table_rows,
+    write_result,
+)
+from .figure import figure_problem, files_of
+from .file import ExperimentError
+from .notices import left_out_text
+from .ratio_table import ratio_tables
+from .ratios import NO_SCIPY
+from .report import report_of, table_of
+from .results import new_summaries, read_results, store_summaries
+from .stored_report import FIGURES, keep_report, stored_files, stored_panels
+from .workload import workload_runs, workload_tables
+from .workload_figure import workload_images
+
+
+@dataclass(frozen=True)
+class Report:
+    """A report, and what writing it changes in its directory.
+
+    Attributes:
+        files: the content of each file.
+        before: the previous content of those that change.
+        outdated: the files of the previous report that no longer have data.
+        kept: the files that preserve the previous report, if it has numbers that this one lacks.
+        notice: says where those numbers remain; empty if there are none.
+        summaries: the summaries that runs lacked.
+        is_incomplete: whether a run of the Spotify workload has lost its timeline or its latencies.
+        runs: the number of runs in the tables.
+        ratios: the table of ratios as text.
+        invalid_runs: each invalid run with its first problem.
+    """
+
+    files: Mapping[Path, bytes]
+    before: Mapping[Path, bytes]
+    outdated: Sequence[Path]
+    kept: Mapping[Path, bytes]
+    notice: str
+    summaries: Mapping[Path, bytes]
+    is_incomplete: bool
+    runs: int
+    ratios: str
+    invalid_runs: list[str]
+
+    def write(self) -> str:
+        """Bring the directory up to date. Returns a notice if summaries could not be stored."""
+        for file, content in self.kept.items():
+            write_result(file, content)
+        for file in self.outdated:
+            file.unlink()
+        for file in reversed(list(self.before)):  # the manifest first, which shows whose the others are
+            write_result(file, self.files[file])
+        return store_summaries(self.summaries)
+
+
+def draw_report(
+    directories: Sequence[Path], path: Path, prices: Prices | None = None, names: Mapping[str, str] | None = None
+) -> Report:
+    """Draw experiments for the directory `path`, without writing to it.
+
+    Args:
+        prices: by default, those of the experiments' last reports.
+        names: new names of series, by their usual ones.
+
+    Raises:
+        ExperimentError: see report_of and renamed; or the report would replace other files than a report.
+    """
+    try:
+        return _draw(directories, path, prices, names or {})
+    except OSError as error:
+        advice = file_advice(error, "restore it")
+        raise ExperimentError(
+            [f"{error.filename} cannot be read ({error.strerror}), expected a file of the results: {advice}"]
+        ) from error
+
+
+def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names: Mapping[str, str]) -> Report:
+    read = cache(read_results)
+    rows, manifest = report_of(directories, prices, read)
+    rows = renamed(rows, names)
+    discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
+    ratios = ratio_tables(rows, discarded, [*_left_out_notes(manifest), *_missing_notes(manifest)])
+    figures = files_of(rows)
+    if runs := workload_runs(rows):
+        figures |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
+        figures |= workload_images(runs)
+    previous = stored_manifest(path)
+    # Without matplotlib, nothing can replace the existing panels
+    panels = previous.get("panels", []) if figure_problem() else [name for name in figures if name.endswith(".pdf")]
+    contents = {
+        TABLE: table_of(rows).encode(),
+        **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
+        **figures,
+    }
+    own = stored_files(path) if previous else []
+    # A panel that no longer has data must not be mistaken for a current one
+    outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
+    # The figures may be all that is left of the files that are now missing
+    has_lost = bool(_missing(manifest) - _missing(previous)) or _loses_intervals(path, contents)
+    earlier, kept = keep_report(path, contents, has_lost=has_lost) if previous else (None, {})
+    if kept:
+        replaced = (LATENCY_TABLE, TIMELINE_TABLE, *(() if figure_problem() else FIGURES))
+        outdated += [path / name for name in replaced if name not in contents and path / name in own]
+    remaining = {file.relative_to(path).as_posix() for file in own if file not in outdated}
+    record = {"panels": panels, "files": sorted({*contents, *remaining, MANIFEST} - {*panels})}
+    contents[MANIFEST] = (json.dumps(manifest | record, indent=2, ensure_ascii=False) + "\n").encode()
+    files = {path / name: content for name, content in contents.items()}
+    found = {file: file.read_bytes() if file.is_file() else b"" for file in files}
+    before = {file: content for file, content in found.items() if content != files[file]}
+    replaced_files = [file for file in before if file.exists()]
+    if not previous and (foreign := [file.name for file in replaced_files]):
+        problem = f"{path} has {', '.join(foreign)} but no report's {MANIFEST}, expected to replace only a report"
+        raise ExperimentError([f"{problem}: move these files away, and run again"])
+    if "files" in previous and (foreign := [str(file) for file in replaced_files if file not in own]):
+        problem = f"The last report has not written {', '.join(foreign)}, expected to replace only its files"
+        raise ExperimentError([f"{problem}: move these files away, and run again"])
+    notice = f"The previous report in {path} had numbers that the new one lacks: they stay in {earlier}"
+    return Report(
+        files,
+        before,
+        outdated,
+        kept,
+        notice if earlier else "",
+        new_summaries(result for directory in directories for result in read(directory)),
+        any(run.row.missing for run in runs),
+        len(rows),
+        ratios["txt"],
+        _invalid_runs(manifest),
+    )
+
+
+def _missing(manifest: Mapping[str, Any]) -> set[tuple[str, str]]:
+    """Each run of a report that lacks files, with those files."""
+    return {item for experiment in manifest.get("experiments", []) for item in experiment.get("missing", {}).items()}
+
+
+def _loses_intervals(path: Path, contents: Mapping[str, bytes]) -> bool:
+    lacks_scipy = any(row["note"] == NO_SCIPY for row in table_rows(contents["ratios.csv"]))
+    return lacks_scipy and any(row.get("ci_low") for row in stored_rows(path / "ratios.csv"))
+
+
+def _missing_notes(manifest: Mapping[str, Any]) -> Iterator[str]:
+    for experiment in manifest["experiments"]:
+        runs: dict[str, list[str]] = {}
+        for run, files in experiment["missing"].items():
+            runs.setdefault(files, []).append(run)
+        if runs:
+            causes = " ".join(f"In {', '.join(names)}, {files}." for files, names in runs.items())
+            yield (
+                f"Runs of {experiment['definition']['name']} lack files that no summary replaces, so the values that"
+                f" need them are empty. {causes}"
+            )
+
+
+def _left_out_notes(manifest: Mapping[str, Any]) -> Iterator[str]:
+    for experiment in manifest["experiments"]:
+        if reasons := experiment["runs_left_out"].values():
+            yield (
+                f"Valid runs of {experiment['definition']['name']} that are not in these tables:"
+                f" {left_out_text(reasons)}. Earlier tables are in {EARLIER}/."
+            )
+
+
+def _invalid_runs(manifest: Mapping[str, Any]) -> list[str]:
+    return [
+        f"{experiment['folder']}/runs/{run}: {problems[0]}"
+        for experiment in manifest["experiments"]
+        for run, problems in experiment["problems"].items()
+    ]

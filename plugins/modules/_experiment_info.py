@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Documentation of experiment_info, which runs as an action plugin on the control node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _experiment_info
+short_description: Internal. List the runs of an experiment that have no result yet
+description:
+  - Reads and validates an experiment file. Each error names its key.
+  - Compares its runs with the manifests in the experiment's directory. A run is done when it has a result, with the
+    same settings, deployment and build.
+author:
+  - lambdafs.cluster developers (@lambdafs)
+options:
+  file:
+    description: The experiment's file, see C(docs/experiments.md).
+    type: path
+    required: true
+  folder:
+    description: Directory that holds a subdirectory for each experiment.
+    type: path
+    required: true
+  deployment:
+    description: Identifies the deployment, so that results of different deployments are not mixed.
+    type: dict
+    required: true
+  builds:
+    description: Identifies the deployed build of C(lambdafs) and of C(hopsfs). Without it, the build is unknown.
+    type: dict
+    default: {}
+  build_label:
+    description: A name for those of O(builds) that the experiment has not named yet.
+    type: str
+    default: ""
+  write_only_deployments:
+    description: Number of λFS's write-only deployments, for an experiment that varies the number of deployments.
+    type: int
+    default: 2
+  clients:
+    description: Number of clients that C(lambdafs) and C(hopsfs) have now, and C(hopsfs_namenode), for the estimate.
+    type: dict
+    default: {}
+  hourly_prices:
+    description: US$ an hour for one VM of each group of O(clients), for the estimate.
+    type: dict
+    default: {}
+extends_documentation_fragment:
+  - lambdafs.cluster._attributes.info
+"""
+
+EXAMPLES = "\n# Internal\n"
+
+# The result:
+#   file: `file`.
+#   repeated_file: The content of `file` as YAML with the key `name`, so that a copy may have any file name.
+#   figure_problem: Why no figure can be drawn, or an empty string.
+#   definition: The experiment with a value for every key, `deployment`, and all `builds` that it has measured.
+#   folder: The experiment's own directory.
+#   earlier_format: Whether the directory has results of a version that measured with other settings. They do not count
+#     as done, and the directory has to be moved before the experiment runs.
+#   earlier_folder: An unused directory to move those results to.
+#   earlier_tables: Where to keep the stored definition and its report, because some of its valid runs no longer match.
+#     Empty if all do.
+#   notices: Messages that name the valid runs which no longer match, and the points that a baseline lacks.
+#   plan: `systems`, with the remaining runs of each point, and the counts `total`, `done`, `left`, `warmups`,
+#     `preparations`, `failed`.
+#   estimate: The estimated `seconds` of the remaining runs, the `client_hours` and `client_usd` of the VMs that are
+#     launched for them, the most `inodes` that they add at one time, and whether the estimate is based on `measured`
+#     runs.
+#   paths: By system, the paths files that its preparations wrote.
+#   defaults: The defaults of the benchmark settings.
