@@ -45,12 +45,15 @@ def server(ndb):
             query(connection, f"DROP DATABASE `{name}`")
 
 
-def inspected(server, root, socket):
+def inspected(server, root, socket, is_enabled=True):
     """The result for a run that does not know the name of the file system's database."""
     (root / "my.cnf").write_text(f"datadir = {server.node_directory(SQL_NODE)}\nsocket = {socket}\n", encoding="utf-8")
     unit = root / UNIT_DIR[1:] / "ndb-sql.service"
     unit.parent.mkdir(parents=True)
     unit.write_text(f"{SIGNATURES[unit.name]} --defaults-file={root}/my.cnf\n", encoding="utf-8")
+    if is_enabled:
+        (wants := unit.with_name("multi-user.target.wants")).mkdir()
+        (wants / unit.name).symlink_to(unit)
     found = without_own_tables(inspect_host(Host(str, root)), collection_scripts(), [])
     # Other modules share the cluster
     return found | {"foreign": [tuple(one) for one in found["foreign"] if one[0] in (*DATABASES, "mysql", "sys", "")]}
@@ -70,7 +73,8 @@ def test_everything_of_the_user_is_listed_and_nothing_of_the_deployment(server, 
     ]
 
 
-def test_without_an_answer_the_files_give_the_same_names(server, tmp_path):
-    found = inspected(server, tmp_path, tmp_path / "missing.sock")
-    assert (bool(found["sql_problem"]), found["lists_ndb"]) == (True, False)
+@pytest.mark.parametrize("is_enabled", [True, False], ids=["down", "retired"])
+def test_without_an_answer_the_files_give_the_same_names(server, tmp_path, is_enabled):
+    found = inspected(server, tmp_path, tmp_path / "missing.sock", is_enabled)
+    assert (bool(found["sql_problem"]), found["lists_ndb"]) == (is_enabled, False)
     assert found["foreign"] == [(THEIRS, name, "table") for name in ("my runs", "old", "parts")]

@@ -17,6 +17,7 @@ from ..vms.installed import read_installed
 
 KEPT_RESULTS = "lambdafs-results"
 """The directory in a driver's home to which the role benchmark copies the results of a job of AWX."""
+_ENABLED = "/etc/systemd/system/multi-user.target.wants/ndb-sql.service"
 # The dictionary answers this also while the data nodes are down
 _OBJECTS = """
 SELECT TABLE_SCHEMA, TABLE_NAME, IF(ENGINE IS NULL, 'view', CONCAT(ENGINE, ' table')) FROM information_schema.TABLES
@@ -40,8 +41,10 @@ def inspect_host(host: Host) -> dict[str, Any]:
         "granted": [],
         "sql_problem": "",
     }
-    # With neither a socket nor a dictionary, the SQL node was never initialized, or a teardown has deleted its data
-    signs = [*servers.sql_sockets, *(directory / "mysql.ibd" for directory in servers.sql_directories)]
+    # With neither a socket nor a dictionary, the SQL node was never initialized, or a teardown has deleted its data.
+    # A node that site.yml has retired is disabled and cannot answer, so only its files count
+    dictionaries = [directory / "mysql.ibd" for directory in servers.sql_directories]
+    signs = [*servers.sql_sockets, *(dictionaries if host.path(_ENABLED).is_symlink() else ())]
     if servers.sql_sockets and any(path.exists() for path in signs):
         found |= {"sql_problem": "PyMySQL is missing"} if PYMYSQL_ERROR else _catalog(servers.sql_sockets[0])
     found["files"] = [file for file in found["files"] if not _is_encoded_name(file, found["objects"])]
