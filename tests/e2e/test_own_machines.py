@@ -17,6 +17,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+import yaml
 
 from lab.machines import podman
 from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
@@ -504,6 +505,10 @@ def test_a_takeover_names_a_connected_stranger_and_then_serves_none(user, strang
     shutil.copytree(
         user.checkout / INVENTORY, released / INVENTORY, dirs_exist_ok=True, ignore=lambda *_: ["00-groups.yml"]
     )
+    file = released / INVENTORY / "group_vars/all.yml"
+    settings = yaml.safe_load(file.read_text(encoding="utf-8"))
+    del settings["eks_openwhisk_namenode_jvm_options"]  # that release lacks it
+    file.write_text(yaml.safe_dump(settings), encoding="utf-8")
     (released / INVENTORY / "host_vars").mkdir(exist_ok=True)
     for host in HOSTS:  # that release does not support a template here
         (released / INVENTORY / f"host_vars/{host}.yml").write_text(f"ansible_host: {host}.example.org\n", "ascii")
