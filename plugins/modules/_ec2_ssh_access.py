@@ -46,7 +46,7 @@ from ..module_utils.common.failure_message import reports_errors
 ARGUMENT_SPEC = {
     **GROUP_SPEC,
     "cidrs": {"type": "list", "elements": "str", "default": []},
-    "address_url": {"type": "str", "required": True},
+    "address_url": {"type": "str", "required": True, "no_log": True},
 }
 
 

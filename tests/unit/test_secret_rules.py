@@ -33,7 +33,7 @@ OTHERS = (
 )
 # The module returns a unit's command and environment
 UNITS = r"(?:zookeeper|hopsfs-namenode)\b(?![_-])"
-NO_LOG_OPTIONS = {"auth", "key", "login_password", "password"}
+NO_LOG_OPTIONS = {"address_url", "auth", "key", "login_password", "password"}
 # Tasks that use a variable with a secret, but do not get or show the secret
 HARMLESS = {
     "only a path, a name, a number or a flag": {
@@ -71,9 +71,6 @@ HARMLESS = {
         "ndb_common/check_key: assert",
         "ndb_common/repository: assert",
         "preflight/main: assert",
-    },
-    "an action that returns no arguments": {
-        "ssh_access/main: _ec2_ssh_access",
     },
     "the command in the plan is redacted": {"benchmark/fetch: _benchmark_log_info", "benchmark/fetch: copy"},
 }

@@ -125,5 +125,5 @@ def _own_address(url: str) -> str:
     try:
         return str(ipaddress.IPv4Address(open_url(url, timeout=10).read(64).decode("ascii").strip()))
     except (HTTPException, OSError, ValueError) as error:
-        message = f"{url} did not return this machine's IPv4 address: {error}"
+        message = f"lambdafs_operator_address_url did not return this machine's IPv4 address: {error}"
         raise ValueError(Redactor(secret_parts(url)).values(message)) from None
