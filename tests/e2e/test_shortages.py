@@ -12,6 +12,7 @@ from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, run
 from tests.e2e.aws.policies import released_policy
 from tests.e2e.harness.lab_under_test import wait_for
 from tests.e2e.harness.polling import polling
+from tests.e2e.harness.result import Task
 
 __all__ = ["client", "deadline", "policies", "run"]
 
@@ -148,7 +149,8 @@ def test_a_run_that_falls_back_waits_for_spot_capacity_and_then_launches_on_dema
     spot = (*ONE_VM, IN_ZONES, f"lambdafs_client_instance_type={SCARCE}", "lambdafs_spot=true")
     falls_back = ('{"_aws_scaling_falls_back": true}', "aws_scaling_timeout=45", "lambdafs_client_count=1")
     with fault(client, faults.SPOT_SHORTAGES, *(f"{SCARCE}:{zone}" for zone in ZONES)):
-        assert "no Spot capacity" in run(*spot, *falls_back, **PROVISION).succeeded().warnings
+        result = run(*spot, *falls_back, **PROVISION).succeeded()
+    assert SCARCE in result.of_task(Task("Warn that the missing VMs are On-Demand Instances"))
     assert markets(account) == ["on-demand"]
     run(*spot, "lambdafs_client_count=2", **PROVISION).succeeded()
     assert sorted(markets(account)) == ["on-demand", "spot"]
