@@ -59,10 +59,10 @@ EXAMPLES = "\n# Internal\n"
 #   is_rejected (if the directory or the environment is rejected): Distinguishes a mismatch from a failure to query AWS.
 #   was_seen (unless `offline=true`): Whether the directory had a record, or the deployment was found.
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.deployment.kinds import OWNER_SPEC
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.state.identity_check import check_identity
 
@@ -81,10 +81,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        module.exit_json(**check_identity(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, check_identity)
 
 
 if __name__ == "__main__":

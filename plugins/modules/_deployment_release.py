@@ -39,9 +39,9 @@ EXAMPLES = "\n# Internal\n"
 #   resources: The `security_groups` of the deployment, as `aws_deployment_info` lists them.
 #   pending_tags (if the group does not exist): The tags to create the security group with.
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.state.records import RECORDS_SPEC
 from ..module_utils.state.release import check_release
@@ -58,13 +58,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        result = check_release(module)
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
-    for warning in result.pop("warnings", []):
-        module.warn(warning)
-    module.exit_json(**result)
+    exit_with(module, check_release)
 
 
 if __name__ == "__main__":

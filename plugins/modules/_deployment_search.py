@@ -27,11 +27,11 @@ extends_documentation_fragment:
 
 EXAMPLES = "\n# Internal\n"
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
 from ..module_utils.aws.deployment.search import search_deployment
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {**OWNER_SPEC, **EKS_SPEC, "required": {"type": "bool", "default": True}}
@@ -41,13 +41,7 @@ ARGUMENT_SPEC = {**OWNER_SPEC, **EKS_SPEC, "required": {"type": "bool", "default
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        result = search_deployment(module)
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
-    for warning in result.pop("warnings", []):
-        module.warn(warning)
-    module.exit_json(**result)
+    exit_with(module, search_deployment)
 
 
 if __name__ == "__main__":

@@ -48,12 +48,12 @@ extends_documentation_fragment:
 
 EXAMPLES = "\n# Internal\n"
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.deployment.own_group import GROUP_SPEC
 from ..module_utils.aws.sizing.record import record_sizing
 from ..module_utils.aws.sizing.tags import STAGES
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
@@ -69,10 +69,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        module.exit_json(**record_sizing(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, record_sizing)
 
 
 if __name__ == "__main__":

@@ -31,9 +31,9 @@ extends_documentation_fragment:
 
 EXAMPLES = "\n# Internal\n"
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.software.record import record_software
 from ..module_utils.state.records import RECORDS_SPEC
@@ -49,10 +49,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        module.exit_json(**record_software(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, record_software)
 
 
 if __name__ == "__main__":

@@ -36,11 +36,11 @@ extends_documentation_fragment:
 
 EXAMPLES = "\n# Internal\n"
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.deployment.kinds import EKS_SPEC
 from ..module_utils.aws.deployment.own_group import GROUP_SPEC
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.retagging.sync import sync_tags
 
@@ -56,15 +56,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        result = sync_tags(module)
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
-    for warning in result.pop("warnings", []):
-        module.warn(warning)
-    if result.pop("failed", False):
-        module.fail_json(**result)
-    module.exit_json(**result)
+    exit_with(module, sync_tags)
 
 
 if __name__ == "__main__":

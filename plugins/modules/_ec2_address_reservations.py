@@ -50,10 +50,10 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   reserved: The addresses that were reserved, or would be in check mode.
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.network.address_reservations import run
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 
 
@@ -76,10 +76,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    try:
-        module.exit_json(**run(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, run)
 
 
 if __name__ == "__main__":

@@ -31,10 +31,10 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   deferred: A message with the time to retry, by the ID of each volume that was not modified.
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.compute.volume_modification import modify_volumes
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 
 
@@ -44,10 +44,7 @@ def main() -> None:
     module = AnsibleAWSModule(
         argument_spec={"volumes": {"type": "list", "elements": "dict", "required": True}}, supports_check_mode=True
     )
-    try:
-        module.exit_json(**modify_volumes(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, modify_volumes)
 
 
 if __name__ == "__main__":

@@ -45,9 +45,9 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   nodegroups: The node groups, as `eks_nodegroup_info` lists them.
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.eks.readiness import await_readiness
 
@@ -64,10 +64,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        module.exit_json(**await_readiness(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, await_readiness)
 
 
 if __name__ == "__main__":

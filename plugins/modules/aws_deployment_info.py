@@ -140,11 +140,11 @@ total:
   sample: 42
 """
 
-from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
 from ..module_utils.aws.deployment.info import deployment_info
 from ..module_utils.aws.deployment.kinds import EKS_SPEC, KIND_NAMES, OWNER_SPEC
+from ..module_utils.common.aws_modules import exit_with
 from ..module_utils.common.failure_message import reports_errors
 
 ARGUMENT_SPEC = {
@@ -162,10 +162,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    try:
-        module.exit_json(**deployment_info(module))
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
+    exit_with(module, deployment_info)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Shared parts of the modules that manage one resource of EKS or IAM: options, creation, tags and results."""
+"""Shared parts of the modules that call AWS: options, creation, tags and results."""
 
 from __future__ import annotations
 
@@ -125,18 +125,27 @@ def run(service: str, key: str, spec: Mapping[str, Any], work: Work, **options: 
     options: further options of AnsibleAWSModule, such as required_if.
     """
     module = AnsibleAWSModule(argument_spec={**spec, **STATE_SPEC, **TAG_SPEC}, supports_check_mode=True, **options)
-    try:
-        result = work(module.client(service), module.params, module.check_mode)
-    except AnsibleAWSError as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(**result.as_dict(key))
+    exit_with(module, lambda _module: work(module.client(service), module.params, module.check_mode).as_dict(key))
 
 
 def run_info(service: str, key: str, spec: Mapping[str, Any], work: Listing) -> None:
     """Run a read-only module, and exit with a list under a key."""
     module = AnsibleAWSModule(argument_spec=dict(spec), supports_check_mode=True)
+
+    def listing(task: AnsibleAWSModule) -> Item:
+        return {"changed": False, key: [snake_cased(item) for item in work(task.client(service), task.params)]}
+
+    exit_with(module, listing)
+
+
+def exit_with(module: AnsibleAWSModule, work: Callable[[AnsibleAWSModule], Mapping[str, Any]]) -> None:
+    """Exit with the result of a module's work, which can have `warnings` and `failed`, or with the error of AWS."""
     try:
-        items = work(module.client(service), module.params)
+        result = dict(work(module))
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, **{key: [snake_cased(item) for item in items]})
+    for warning in result.pop("warnings", []):
+        module.warn(warning)
+    if result.pop("failed", False):
+        module.fail_json(**result)
+    module.exit_json(**result)
