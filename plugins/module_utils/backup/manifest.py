@@ -1,11 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The manifest of a stored backup, and verification of its files.
-
-Format 1 contains the data nodes' files as they were written. Format 2 contains them in compressed pieces. Its manifest
-has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack the pieces fails before it drops anything.
-Format 3 has table checksums of version 2. An older release rejects its format number, also before it drops anything.
-"""
+"""The manifest of a stored backup, and verification of its files."""
 
 from __future__ import annotations
 
@@ -20,8 +15,7 @@ from typing import Any
 from ..common.advice import abridged, file_advice
 from ..common.checksums import stream_sha256
 from ..ndb.own_tables import OWN_TABLES
-from ..ndb.part_files import ARCHIVE
-from ..ndb.tables import drill_databases
+from .earlier_formats import ndb_of, part_suffixes
 from .store import SUMS, UNFINISHED, BackupError, Store
 
 FORMAT = 3
@@ -144,7 +138,7 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
             sequence=int(manifest.get("sequence", 0)),
             accepts_collapse=bool(manifest.get("accepts_collapse")),
             znodes=int(manifest["znodes"]),
-            ndb=_ndb_of(manifest),
+            ndb=ndb_of(manifest),
             files={path: {"size": sizes.get(path, 0), "sha256": checksum} for path, checksum in sums.items()},
             # In S3, a key that ends with a slash is a directory
             added=tuple(sorted(path for path in sizes.keys() - {*sums, SUMS, UNFINISHED} if not path.endswith("/"))),
@@ -177,29 +171,12 @@ def shorten(lines: list[str]) -> str:
     return abridged(lines, _MAX_LISTED)
 
 
-def _ndb_of(manifest: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the manifest's description of NDB, without the scratch databases of restore drills.
-
-    A backup in format 1 can contain the databases that an interrupted drill left behind.
-    """
-    is_first = manifest["format"] == 1
-    ndb = manifest["ndb" if is_first else "ndb_cluster"]
-    if not ndb:
-        return {}
-    drills = drill_databases(ndb["databases"]) if is_first else []
-    return {
-        **ndb,
-        "databases": {name: create for name, create in ndb["databases"].items() if name not in drills},
-        "tables": [{**table, "rows": int(table["rows"])} for table in ndb["tables"] if table["database"] not in drills],
-    }
-
-
 def _absent_parts(backup: Backup) -> Iterator[str]:
     if backup.znodes and ZNODES not in backup.files:
         yield f"{ZNODES} missing"
     if backup.ndb and not (backup.ndb["tables"] and backup.ndb["node_ids"]):
         yield "no tables"
-    kinds = (".ctl", ".Data", ".log") if backup.format == 1 else (f"{ARCHIVE}00000",)
+    kinds = part_suffixes(backup.format)
     for node_id in backup.ndb.get("node_ids", ()):
         if not all(any(path.endswith(kind) for path in backup.part(node_id)) for kind in kinds):
             yield f"the part of data node {node_id} missing"

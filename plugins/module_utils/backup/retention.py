@@ -7,16 +7,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
+from .earlier_formats import is_anonymous, latest_start
 from .manifest import Backup
 from .store import TIMED_NAME
 
 _DAY = 86400
-# Format 1 was dated in local time, which is up to 14 hours ahead of UTC
-_MISDATED = 14 * 3600
 # A loss of rows is ignored below this count: a new file system has a few dozen rows, and their number fluctuates
 _FEWEST_ROWS = 100
-# On own machines, release 0.6.0 wrote origins that start with an empty account and region
-_NO_ACCOUNT = "//"
 
 
 def in_order(backups: Iterable[Backup]) -> list[Backup]:
@@ -39,7 +36,7 @@ def with_predecessors(backups: Sequence[Backup], origin: str) -> list[Backup]:
     if "/" in origin:
         return own
     earlier = takewhile(lambda one: one.origin != origin, in_order(backups))
-    return [*(one for one in earlier if one.origin.startswith(_NO_ACCOUNT)), *own]
+    return [*(one for one in earlier if is_anonymous(one.origin)), *own]
 
 
 def rotated(backups: Iterable[Backup], cluster: str) -> list[Backup]:
@@ -130,6 +127,6 @@ def expired(series: Sequence[Backup], keep: int, keep_days: int, now: float) -> 
     first_kept = normal[-keep] if 0 < keep <= len(normal) else 0
 
     def is_too_old(backup: Backup) -> bool:
-        return keep_days > 0 and backup.time + (_MISDATED if backup.format == 1 else 0) < now - keep_days * _DAY
+        return keep_days > 0 and latest_start(backup.format, backup.time) < now - keep_days * _DAY
 
     return [backup for index, backup in enumerate(series[:-1]) if index < first_kept or is_too_old(backup)]

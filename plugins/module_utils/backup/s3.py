@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import IO, Any, Literal
 
 from ..ndb.part_files import below, remove_tree
+from .earlier_formats import UNNAMED_ORIGIN
 from .store import SUMS, UNFINISHED, BackupError, create_private, file_sizes, is_hidden, short_hash
 
 try:
@@ -183,10 +184,10 @@ class S3Store:
         self._client.put_object(**self._object(name, UNFINISHED), Body=self.origin.encode())
 
     def _owns(self, marked: str) -> bool:
-        """Whether a backup's marker has this store's origin, or is empty as releases up to 0.2.0 wrote it."""
+        """Whether a backup's marker has this store's origin, or names none."""
         try:
             with self.open(marked, UNFINISHED) as marker:
-                return marker.read() in (b"", self.origin.encode())
+                return marker.read() in (UNNAMED_ORIGIN.encode(), self.origin.encode())
         except BackupError:
             return False
 

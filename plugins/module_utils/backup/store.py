@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import IO, Protocol
 
 from ..ndb.part_files import remove_tree
+from .earlier_formats import UNNAMED_ORIGIN
 
 SUMS = "SHA256SUMS"
 UNFINISHED = ".unfinished"
@@ -141,8 +142,8 @@ class DirectoryStore:
             shutil.rmtree(path.rename(self._directory / f"{_REMOVED}{self._suffix}"))
 
     def clean(self) -> bool:
-        """See `Store`. Also remove the work directories of releases up to 0.2.0, which have no suffix."""
-        names = {f"{name}{suffix}" for name in (UNFINISHED, _REMOVED) for suffix in ("", self._suffix)}
+        """See `Store`."""
+        names = {f"{name}{suffix}" for name in (UNFINISHED, _REMOVED) for suffix in (UNNAMED_ORIGIN, self._suffix)}
         removed = [remove_tree(self._directory / name) for name in names]
         return any(removed)
 
