@@ -25,6 +25,7 @@ from ..module_utils.experiment.file import (
     ExperimentError,
     read_experiment,
     repeated_file,
+    require_scipy,
     setting_defaults,
 )
 from ..module_utils.experiment.matching import check_throughputs
@@ -58,6 +59,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         )
         file = Path(given["file"])
         try:
+            require_scipy()
             with file.open("rb") as stream:
                 content = stream.read(MAX_BYTES + 1)
             definition = read_experiment(content, str(file))

@@ -161,7 +161,7 @@ def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
     assert_swept(site)
     shutil.copytree(results(site, "knob"), copy)
     project.shell(f"cp -r {shlex.quote(str(results(site, 'knob').resolve()))} copy").succeeded()
-    run(project.directory, str(project.operator.venv / "bin/pip"), "install", "--no-compile", "matplotlib", "scipy")
+    run(project.directory, str(project.operator.venv / "bin/pip"), "install", "--no-compile", "matplotlib")
     project.shell("python scripts/draw.py copy --output paper").succeeded()
     figure = (project.directory / "paper/figure.svg").read_text(encoding="utf-8")
     assert all(name in figure for name in ("λFS", "HopsFS", "serverless.my.knob"))

@@ -14,6 +14,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from ..settings.control_node import missing_requirements
+
 with suppress(ImportError):  # ansible-core requires it, but ansible-test imports module_utils without it
     import yaml
 
@@ -111,6 +113,12 @@ class ExperimentError(Exception):
         """Keep the problems."""
         super().__init__("; ".join(problems))
         self.problems = list(problems)
+
+
+def require_scipy() -> None:
+    """Raise ExperimentError if the confidence intervals cannot be computed. It does not import scipy, which is slow."""
+    if missing := missing_requirements([], ["scipy"]):
+        raise ExperimentError([f"The control node lacks what the ratios need, expected {missing[0]}"])
 
 
 @cache

@@ -11,7 +11,6 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from statistics import fmean
 
 from ..benchmark.cpu_use import SATURATED_PERCENT
-from ..common.advice import pip_install
 from ..common.table import aligned
 from .axis import label_of, value_text
 from .captions import (
@@ -24,7 +23,7 @@ from .captions import (
     warning_of,
 )
 from .paper import LATENCY, THROUGHPUT, design_notes, differences, differences_text, paper_figure
-from .ratios import CONFIDENCE, NO_SCIPY, NO_VARIATION, ONE_RUN, Comparison, Ratio, Runs, comparisons_of
+from .ratios import CONFIDENCE, NO_VARIATION, ONE_RUN, Comparison, Ratio, Runs, comparisons_of
 from .report import Row, grouped, size_of, values_of
 from .saturation import QUEUE_LIMIT, at_limit, limiting_wait_ms, may_scale_out, saturated_tiers, saturation_notes
 
@@ -262,8 +261,6 @@ def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
         yield "One run gives no interval: set repetitions to 3 or more."
     if NO_VARIATION in reasons:
         yield "Repetitions that all have the same ratio give no interval."
-    if NO_SCIPY in reasons:
-        yield f"scipy is not installed, expected it for the intervals: {pip_install('requirements-figures.txt')}"
 
 
 def _limit_legend(points: Sequence[Runs]) -> Iterator[str]:

@@ -7,18 +7,15 @@ from __future__ import annotations
 import math
 import warnings
 from collections.abc import Collection, Hashable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from statistics import fmean
 from typing import Any
 
 from .testbeds import shared_parts
 
-try:
+with suppress(ImportError):  # require_scipy reports it
     from scipy import stats
-except ImportError:
-    HAS_SCIPY = False
-else:
-    HAS_SCIPY = True
 
 from ..benchmark.config import HOPSFS, LAMBDAFS
 from .axis import HOPSFS_CACHE, LIMIT, TOTAL_LIMIT
@@ -28,7 +25,7 @@ from .report import Row, grouped, size_of, values_of
 
 CONFIDENCE = 0.95
 # Why a ratio has no interval
-NOT_MEASURED, ONE_RUN, NO_VARIATION, NO_SCIPY = "not measured", "one run", "no variation", "needs scipy"
+NOT_MEASURED, ONE_RUN, NO_VARIATION = "not measured", "one run", "no variation"
 MISSING_FILES = "missing files"
 # A system's baseline is the first of these that was measured
 _BASELINES = {LAMBDAFS: (HOPSFS, HOPSFS_CACHE), HOPSFS_CACHE: (HOPSFS,)}
@@ -161,8 +158,6 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
     value = math.exp(fmean(ours) - fmean(theirs))
     if min(counts) == 1:
         return Ratio(counts, value, note=ONE_RUN)
-    if not HAS_SCIPY:
-        return Ratio(counts, value, note=NO_SCIPY)
     with warnings.catch_warnings(action="ignore", category=RuntimeWarning):  # about samples without variance
         test = stats.ttest_rel(ours, theirs) if is_paired else stats.ttest_ind(ours, theirs, equal_var=False)
         low, high = map(math.exp, test.confidence_interval(CONFIDENCE))

@@ -22,15 +22,12 @@ from .directory import (
     TABLE,
     TIMELINE_TABLE,
     stored_manifest,
-    stored_rows,
-    table_rows,
     write_result,
 )
 from .figure import figure_problem, files_of
-from .file import ExperimentError
+from .file import ExperimentError, require_scipy
 from .notices import left_out_text
 from .ratio_table import ratio_tables
-from .ratios import NO_SCIPY
 from .report import report_of, table_of
 from .results import new_summaries, read_results, store_summaries
 from .stored_report import FIGURES, keep_report, stored_files, stored_panels
@@ -87,8 +84,9 @@ def draw_report(
         names: new names of series, by their usual ones.
 
     Raises:
-        ExperimentError: see report_of and renamed; or the report would replace other files than a report.
+        ExperimentError: see require_scipy, report_of and renamed; or other files than a report would be replaced.
     """
+    require_scipy()
     try:
         return _draw(directories, path, prices, names or {})
     except OSError as error:
@@ -120,7 +118,7 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     # A panel that no longer has data must not be mistaken for a current one
     outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
     # The figures may be all that is left of the files that are now missing
-    has_lost = bool(_missing(manifest) - _missing(previous)) or _loses_intervals(path, contents)
+    has_lost = bool(_missing(manifest) - _missing(previous))
     earlier, kept = keep_report(path, contents, has_lost=has_lost) if previous else (None, {})
     if kept:
         replaced = (LATENCY_TABLE, TIMELINE_TABLE, *(() if figure_problem() else FIGURES))
@@ -156,11 +154,6 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
 def _missing(manifest: Mapping[str, Any]) -> set[tuple[str, str]]:
     """Each run of a report that lacks files, with those files."""
     return {item for experiment in manifest.get("experiments", []) for item in experiment.get("missing", {}).items()}
-
-
-def _loses_intervals(path: Path, contents: Mapping[str, bytes]) -> bool:
-    lacks_scipy = any(row["note"] == NO_SCIPY for row in table_rows(contents["ratios.csv"]))
-    return lacks_scipy and any(row.get("ci_low") for row in stored_rows(path / "ratios.csv"))
 
 
 def _missing_notes(manifest: Mapping[str, Any]) -> Iterator[str]:

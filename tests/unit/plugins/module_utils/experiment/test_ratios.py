@@ -9,7 +9,6 @@ import random
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import ratios
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.paper import LATENCY, THROUGHPUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratios import ratio_of
@@ -83,13 +82,6 @@ def test_a_tier_without_samples_in_one_run_allows_no_verdict():
     assert table(rows)[0]["saturated"] == ""
     busy = runs(200, **idle | {"cpu_clients_percent": 97}) + runs(100, system="hopsfs")
     assert (table(busy)[0]["saturated"], "only the clients" in ratio_tables(busy)["txt"]) == ("clients", False)
-
-
-def test_without_scipy_the_ratios_remain(monkeypatch):
-    monkeypatch.setattr(ratios, "HAS_SCIPY", False)
-    rows = runs(100, 400) + runs(100, 100, system="hopsfs")
-    assert [(line["ratio"], line["ci_low"]) for line in table(rows)] == [("2", "")]
-    assert "requirements-figures.txt" in ratio_tables(rows)["txt"]
 
 
 @pytest.mark.parametrize("latency", [None, 0.0])

@@ -6,12 +6,13 @@ import gzip
 import json
 import random
 import shutil
+import sys
 from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
 from ansible_collections.lambdafs.cluster.plugins.action import _experiment_summaries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import ratios, results, summary
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import results, summary
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
     read_definition,
     stored_rows,
@@ -207,15 +208,18 @@ def test_a_log_of_another_run_is_not_used(earlier):
     assert [row.run for row in report_of([earlier])[0] if row.missing] == [first.parent.name]
 
 
-def test_other_prices_and_a_drawing_without_scipy_keep_the_previous_numbers(earlier, monkeypatch):
+def test_other_prices_keep_the_previous_numbers(earlier):
     before = cells(earlier)
     draw_report([earlier], earlier, PRICES | {"eks_cluster": 7, "instances": {"m5.large": 9}}).write()
-    monkeypatch.setattr(ratios, "HAS_SCIPY", False)
-    for _again in range(2):
-        draw_report([earlier], earlier).write()
-    assert cells(earlier / "earlier/1") == before != cells(earlier / "earlier/2")
-    assert all(row["ci_low"] for row in stored_rows(earlier / "earlier/2/ratios.csv"))
-    assert not (earlier / "earlier/3").exists()
+    draw_report([earlier], earlier).write()
+    assert cells(earlier / "earlier/1") == before != cells(earlier)
+    assert not (earlier / "earlier/2").exists()
+
+
+def test_nothing_is_drawn_without_scipy(earlier, monkeypatch):
+    monkeypatch.setitem(sys.modules, "scipy", None)
+    with pytest.raises(ExperimentError, match=r"scipy.*requirements\.in"):
+        draw_report([earlier], earlier)
 
 
 def test_results_that_git_has_converted_are_the_same(originals, earlier):
