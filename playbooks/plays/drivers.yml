@@ -86,7 +86,7 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.benchmark
         tasks_from: mount.yml
-      when: lookup('ansible.builtin.vars', 'lambdafs_driver_' ~ driver_vm_system ~ '_data_volume_gib') | int > 0
+      when: lookup('ansible.builtin.vars', 'lambdafs_driver_%s_data_volume_gib' | format(driver_vm_system)) | int > 0
       tags: [configure]
     - name: Record that the driver is configured
       lambdafs.cluster._guard:
