@@ -12,13 +12,11 @@ export LC_ALL := C.UTF-8
 export PYTHONDONTWRITEBYTECODE :=
 
 VENV := .venv/.synced
-SECOND := .cache/second-venv
 LOCKS := requirements.txt requirements-dev.txt requirements-figures.txt
 SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
 WORKERS := auto
 WITHOUT := system or slow
-SECOND_TESTS := tests/unit
 SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT)) $(if $(SINCE),--since $(SINCE))
 
 heading = @printf '\n== %s\n' '$(1)'
@@ -77,9 +75,8 @@ test-status: ## which shards have passed on these files; fails unless all have
 unrun-tasks: venv ## the tasks of roles and playbooks that no shard has executed
 	@python -m tools.unrun_tasks
 
-.PHONY: static units
+.PHONY: static
 static: lint sanity
-units: unit unit-second
 
 .PHONY: lint lint-fast lint-ansible
 lint: lint-fast lint-ansible ## ruff, mypy, import-linter, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
@@ -109,11 +106,6 @@ unit: venv system-test ## unit tests, with the checks of the repository itself
 unit-system: venv system-test ## the unit tests that need root or system packages
 	$(call heading,unit tests that need the system)
 	pytest tests/unit -m system
-
-.PHONY: unit-second
-unit-second: second-venv system-test ## the unit tests that depend on Ansible's version, with the other half of the lock
-	$(call heading,unit tests of the second Python)
-	PATH="$(CURDIR)/$(SECOND)/bin:$$PATH" pytest $(SECOND_TESTS) --numprocesses $(WORKERS) --ansible-dependent --durations 10
 
 .PHONY: sanity
 sanity: build ## ansible-test sanity, on the built collection
@@ -151,7 +143,12 @@ bench: venv system-test ## time site.yml (first run, reruns, many clients), the 
 
 ##@ Set up
 .PHONY: venv
-venv: .venv/.clients ## .venv with the locked Python packages, Helm and kubectl
+venv: .venv/.clients .venv/.awx ## .venv with the locked Python packages, Helm, kubectl and awx.awx
+
+.venv/.awx: $(VENV) tools/awx_collection.sh
+	$(call heading,awx.awx)
+	@tools/awx_collection.sh
+	@touch $@
 
 .venv/.clients: $(VENV) tools/kubernetes_clients.py lab/kubernetes/packages.py
 	$(call heading,Helm and kubectl)
@@ -159,22 +156,13 @@ venv: .venv/.clients ## .venv with the locked Python packages, Helm and kubectl
 	@touch $@
 
 .PHONY: moved
-$(VENV): requirements-dev.txt tools/venv.sh tools/sync_packages.sh $(shell tools/venv_moved.sh && echo moved)
+$(VENV): requirements-dev.txt .python-version tools/venv.sh tools/sync_packages.sh $(shell tools/venv_moved.sh && echo moved)
 	$(call heading,Python packages)
 	@tools/venv.sh requirements-dev.txt
 	@touch $@
 
-.PHONY: second-venv
-second-venv: venv system $(SECOND)/.synced ## .cache/second-venv: the same lock for another Python, so with other versions of Ansible
-
-$(SECOND)/.synced: $(VENV) lab/software/second_python.py
-	$(call heading,Python packages of the second Python)
-	@python="$$(python -m lab second-python)" && uv venv --quiet --clear --python "$$python" $(SECOND)
-	@tools/sync_packages.sh requirements-dev.txt $(SECOND)
-	@touch $@
-
 .PHONY: test-setup
-test-setup: second-venv system-test ## both environments, and the lab's images and NDB build, which all shards share
+test-setup: venv system-test ## the environment, and the lab's images and NDB build, which all shards share
 	$(call heading,images and NDB)
 	@python -m lab image && python -m lab ndb-archive
 

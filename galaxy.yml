@@ -14,14 +14,13 @@ tags:
   - storage
   - zookeeper
 dependencies:
-  amazon.aws: ">=10.1.0,<13.0.0"
+  amazon.aws: ">=12.0.0,<13.0.0"
+  ansible.mysql: ">=5.0.0,<6.0.0"
   ansible.posix: ">=2.0.0,<3.0.0"
   ansible.utils: ">=6.0.0,<7.0.0"
-  community.aws: ">=10.0.0,<13.0.0"
+  community.aws: ">=12.0.0,<13.0.0"
   community.crypto: ">=3.0.0,<4.0.0"
-  community.general: ">=11.0.0,<15.0.0"
-  # Version 5 depends on ansible.mysql, which is then used instead. Ansible 12 does not include ansible.mysql
-  community.mysql: ">=3.16.0,<6.0.0"
+  community.general: ">=14.0.0,<15.0.0"
   kubernetes.core: ">=6.2.0,<7.0.0"
 # Excluded from the tarball: the lab, the tests that need it, and the tools of this repository with their output
 build_ignore:

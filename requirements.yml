@@ -2,19 +2,18 @@
 # For users of Ansible Galaxy and AWX: the collections of galaxy.yml. PyPI's `ansible` package carries them all.
 collections:
   - name: amazon.aws
-    version: ">=10.1.0,<13.0.0"
+    version: ">=12.0.0,<13.0.0"
+  - name: ansible.mysql
+    version: ">=5.0.0,<6.0.0"
   - name: ansible.posix
     version: ">=2.0.0,<3.0.0"
   - name: ansible.utils
     version: ">=6.0.0,<7.0.0"
   - name: community.aws
-    version: ">=10.0.0,<13.0.0"
+    version: ">=12.0.0,<13.0.0"
   - name: community.crypto
     version: ">=3.0.0,<4.0.0"
   - name: community.general
-    version: ">=11.0.0,<15.0.0"
-  # Version 5 depends on ansible.mysql, which is then used instead
-  - name: community.mysql
-    version: ">=3.16.0,<6.0.0"
+    version: ">=14.0.0,<15.0.0"
   - name: kubernetes.core
     version: ">=6.2.0,<7.0.0"

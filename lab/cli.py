@@ -18,7 +18,7 @@ from lab.errors import LabError
 from lab.hadoop import archives
 from lab.machines import containers_conf
 from lab.report import reporting
-from lab.software import image, mysql_repository, ndb_archive, ndb_packages, own_ndb, second_python
+from lab.software import image, mysql_repository, ndb_archive, ndb_packages, own_ndb
 
 NON_TERMINAL_WIDTH = 120
 
@@ -59,7 +59,6 @@ def parser() -> argparse.ArgumentParser:
     add("ndb-packages", "offer NDB in the lab's APT repository, in place of the archive", _ndb_packages).add_argument(
         "versions", nargs="*", metavar="VERSION", help="the versions that it has from now on (that of the binaries)"
     )
-    add("second-python", "unpack a second Python version if it is missing, and print its path", _second_python)
     add("hadoop-archives", "package the fake Hadoop, and print the directory", _hadoop_archives).add_argument(
         "--dir", type=Path, help="where to write the archives (the lab's state directory)"
     )
@@ -193,13 +192,6 @@ def _ndb_packages(arguments: argparse.Namespace, console: Console) -> int:
     with reporting(console) as report:
         packages = [file for version in arguments.versions or [""] for file in ndb_packages.ensure(version, report)]
     mysql_repository.publish(packages, mysql_repository.root_of(files))
-    return 0
-
-
-def _second_python(arguments: argparse.Namespace, console: Console) -> int:
-    preconditions.check_machine()
-    with reporting(console) as report:
-        print(second_python.ensure(report))
     return 0
 
 

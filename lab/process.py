@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import os
-import select
 import signal
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from time import monotonic
+from time import monotonic, sleep
 
 from lab.errors import LabError
 from lab.files import write_atomically
+
+_POLL_SECONDS = 0.02
 
 
 @dataclass(frozen=True)
@@ -69,21 +71,9 @@ def end(pid_file: Path, grace_seconds: float = 10.0) -> bool:
     process = recorded(pid_file)
     if process is None:
         return False
-    try:
-        descriptor = os.pidfd_open(process.pid)
-    except ProcessLookupError:
-        return False
-    try:
-        if identify(process.pid) != process:
-            return False
-        for number in (signal.SIGTERM, signal.SIGKILL):
-            signal.pidfd_send_signal(descriptor, number)
-            if select.select([descriptor], [], [], grace_seconds)[0]:
-                return True
-    except ProcessLookupError:
-        return True
-    finally:
-        os.close(descriptor)
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        if _signal_all([process], number, grace_seconds):
+            return True
     raise LabError(f"process {process.pid} did not end within {grace_seconds} s of SIGKILL; inspect it with ps")
 
 
@@ -118,24 +108,15 @@ def end_marked(variable: str, value: str, grace_seconds: float = 3.0) -> int:
     return number
 
 
-def _signal_all(processes: list[ProcessId], number: signal.Signals, grace_seconds: float) -> None:
-    """Send a signal to each process, and wait up to the grace period for them to exit."""
-    descriptors = []
+def _signal_all(processes: list[ProcessId], number: signal.Signals, grace_seconds: float) -> bool:
+    """Send a signal to each process, and wait up to the grace period for them to exit; returns whether all have."""
+    for one in processes:
+        if identify(one.pid) == one:
+            with suppress(ProcessLookupError):
+                os.kill(one.pid, number)
     deadline = monotonic() + grace_seconds
-    try:
-        for one in processes:
-            try:
-                descriptor = os.pidfd_open(one.pid)
-            except ProcessLookupError:
-                continue
-            descriptors.append(descriptor)
-            if identify(one.pid) == one:
-                try:
-                    signal.pidfd_send_signal(descriptor, number)
-                except ProcessLookupError:
-                    continue
-        for descriptor in descriptors:
-            select.select([descriptor], [], [], max(0.0, deadline - monotonic()))
-    finally:
-        for descriptor in descriptors:
-            os.close(descriptor)
+    while any(identify(one.pid) == one for one in processes):
+        if monotonic() >= deadline:
+            return False
+        sleep(_POLL_SECONDS)
+    return True

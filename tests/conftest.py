@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from functools import cache
 
 import pytest
@@ -14,28 +13,11 @@ from tests.repository import ROOT
 
 pytest.register_assert_rewrite("tests.e2e.harness.result")
 init_plugin_loader([str(ROOT / "collections")])
-# Each test with moto has a new session, which would parse the models of AWS's services again
-JSONFileLoader.load_file = staticmethod(cache(JSONFileLoader().load_file))
-
-_USES_ANSIBLE = re.compile(
-    r"^(?:from|import) (?:ansible\b|ansible_collections\.(?!lambdafs\.cluster\.plugins\.module_utils)|tests\.unit\.)"
-    r"|[\"']ansible(?:-\w+)?[\"']",
-    re.MULTILINE,
-)
-
-
-def pytest_addoption(parser):
-    parser.addoption(
-        "--ansible-dependent",
-        action="store_true",
-        help="only the modules that import or run Ansible, another collection, a plugin, or a helper of the unit tests",
-    )
-
-
-def pytest_ignore_collect(collection_path, config):
-    if config.getoption("--ansible-dependent") and collection_path.match("test_*.py"):
-        return not _USES_ANSIBLE.search(collection_path.read_text(encoding="utf-8")) or None
-    return None
+_load_model = JSONFileLoader().load_file
+_load_model_once = cache(_load_model)
+# Each test with moto has a new session, which would parse the models of AWS's services again. S3's is not shared,
+# because a client removes the bucket from its paths, by which moto routes
+JSONFileLoader.load_file = staticmethod(lambda path: (_load_model if "/s3/" in path else _load_model_once)(path))
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects

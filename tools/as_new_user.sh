@@ -27,9 +27,11 @@ git -C "$home/checkout" read-tree HEAD
 git ls-files --cached --others --exclude-standard -z | tar --create --null --ignore-failed-read --files-from=- |
   tar --extract --directory="$home/checkout"
 
-# The Python of .venv, unless it is in a private directory
 python=$(realpath .venv/bin/python)
-"${as_user[@]}" test -x "$python" || python=python3
+if ! "${as_user[@]}" test -x "$python"; then
+  echo "as_new_user: only root can run $python; create .venv with a Python outside root's home directory" >&2
+  exit 1
+fi
 
 # Ansible and OpenSSH read the home directory from /etc/passwd, so the command gets its own
 awk -F: -v OFS=: -v home="$home" '$1 == "nobody" { $6 = home; $7 = "/bin/bash" } 1' /etc/passwd >"$home/passwd"

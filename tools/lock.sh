@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Writes requirements*.txt from requirements*.in: one lock for every supported Python.
+# Writes requirements*.txt from requirements*.in, for every platform and for the Python of .python-version or later.
 # Arguments are passed to uv, such as --upgrade or --upgrade-package NAME.
 set -euo pipefail
 
 compile() {
-  .venv/bin/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header \
-    --no-emit-index-url --output-file "$@"
+  .venv/bin/uv pip compile --quiet --universal --python-version "$(<.python-version)" --generate-hashes \
+    --no-header --no-emit-index-url --output-file "$@"
 }
 
 compile requirements.txt requirements.in "$@"

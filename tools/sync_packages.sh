@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# Installs exactly what the given lock file lists into a virtual environment, by the uv of .venv.
-# Usage: tools/sync_packages.sh LOCK VENV
+# Installs exactly what the given lock file lists into .venv.
+# Usage: tools/sync_packages.sh LOCK
 set -euo pipefail
 
 lock=$1
-target=$2
 
 # A pip setting: from its environment variable, else from its configuration files; empty if unset
 pip_setting() {
@@ -25,4 +24,4 @@ certificates=$(pip_setting cert)
 [ -z "$certificates" ] || export SSL_CERT_FILE=${SSL_CERT_FILE:-$certificates}
 export UV_HTTP_TIMEOUT=${UV_HTTP_TIMEOUT:-180}
 
-VIRTUAL_ENV=$target .venv/bin/uv pip sync --require-hashes "$lock"
+VIRTUAL_ENV=.venv .venv/bin/uv pip sync --require-hashes "$lock"

@@ -29,6 +29,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       # Pushes and pull requests run the shards of .ci/run. Other runs have all shards, and the newest Ansible
       - name: List the shards
         id: list
@@ -50,7 +53,7 @@ jobs:
         run: |
           sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
           mkdir -p build/ndb
-          sudo --set-home make venv system
+          sudo --set-home env "PATH=$PATH" make venv system
           archive=$(sudo --set-home .venv/bin/python -m lab ndb-archive)
           sudo install --mode=644 "$archive" "$archive.sha256" build/ndb
       - uses: actions/cache/save@v4
@@ -67,8 +70,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix: ${{ fromJSON(needs.prepare.outputs.matrix) }}
-    env:
-      PYTHON: python3 # that of setup-python, not the distribution's
     steps:
       - uses: actions/checkout@v5
         with:
@@ -76,7 +77,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: ${{ matrix.ansible == 'newest' && '3.x' || '3.11' }}
+          python-version-file: .python-version
       - uses: actions/cache/restore@v4
         with:
           path: build/ndb
@@ -93,7 +94,7 @@ jobs:
         run: |
           sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
           sudo install -D --target-directory ~root/.cache/lambdafs-lab build/ndb/*
-          sudo --set-home env "PATH=$PATH" "PYTHON=$PYTHON" make shard SHARDS="$SHARD"
+          sudo --set-home env "PATH=$PATH" make shard SHARDS="$SHARD"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

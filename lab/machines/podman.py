@@ -273,7 +273,8 @@ def device_of(described: dict[str, Any]) -> str:
 
 
 def _bridge_of(described: dict[str, Any]) -> dict[str, Any]:
-    return next(plugin for plugin in described["plugins"] if plugin["type"] == "bridge")
+    plugins: list[dict[str, Any]] = described["plugins"]
+    return next(plugin for plugin in plugins if plugin["type"] == "bridge")
 
 
 def _inspect_network(network: str) -> dict[str, Any]:

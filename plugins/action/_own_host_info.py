@@ -7,7 +7,6 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.release import __version__
 
 from ..module_utils.common.failure_text import failure_text
 from ..module_utils.own_hosts.access import BecomeFailure, python_problem, uses_hosts
@@ -35,10 +34,7 @@ class ActionModule(TolerantAction):
             if result["occupied"] and not result["owner"]:
                 result["occupied"] = self._occupied_for_root(become, result["occupied"], task_vars)
             return result
-        program = self._run_command(f"{become.get_option('become_exe') or become.name} --version")
-        core = tuple(map(int, __version__.split(".")[:2]))
-        version = f"{program.get('stdout')} {program.get('stderr')}"
-        failure = BecomeFailure(host, text, bool(become.get_option("become_pass")), version, core)
+        failure = BecomeFailure(host, text, bool(become.get_option("become_pass")))
         if failure.ends_run(scope["playbook"], scope["tags"]):
             return {"changed": False, "failed": True, "msg": failure.message}
         return result | {"warnings": [failure.message]}

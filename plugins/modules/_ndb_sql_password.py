@@ -10,7 +10,7 @@ short_description: Internal. Rotate the password of a MySQL account without down
 description:
   - Sets a new password for an account on an SQL node. The old password remains valid until a run with O(discard_old).
   - Does nothing if the account does not exist.
-  - C(community.mysql.mysql_user) does not support MySQL's dual passwords, so a change there invalidates the old
+  - C(ansible.mysql.mysql_user) does not support MySQL's dual passwords, so a change there invalidates the old
     password immediately.
 author:
   - lambdafs.cluster developers (@lambdafs)

@@ -16,7 +16,7 @@ description:
     being restored.
   - First drops the databases that an interrupted drill left behind.
   - Runs on any host that can reach a management server and an SQL node.
-  - C(community.mysql.mysql_db) takes logical dumps with C(mysqldump), and cannot start a native NDB backup.
+  - C(ansible.mysql.mysql_db) takes logical dumps with C(mysqldump), and cannot start a native NDB backup.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:

@@ -17,7 +17,7 @@ description:
   - A lock in the database serializes concurrent runs across all SQL nodes. To finish an interrupted run, run the module
     again.
   - In check mode, the module lists the statements. If no SQL node responds, it lists those for an empty database.
-  - C(community.mysql.mysql_db) can import scripts, but does not track schema versions, resume an interrupted import or
+  - C(ansible.mysql.mysql_db) can import scripts, but does not track schema versions, resume an interrupted import or
     detect drift.
 author:
   - lambdafs.cluster developers (@lambdafs)

@@ -82,7 +82,7 @@ def _parse(argument: str) -> dict[str, Any] | None:
     """The variables of one -e argument; None if they cannot be separated."""
     try:
         found = yaml.safe_load(argument) if argument.startswith(("{", "[")) else parse_kv(argument)
-    except (AnsibleError, yaml.YAMLError):
+    except AnsibleError, yaml.YAMLError:
         return None
     return found if isinstance(found, dict) and all(_NAME.fullmatch(str(name)) for name in found) else None
 

@@ -9,7 +9,6 @@ import os
 import re
 from collections.abc import Mapping, Sequence
 from functools import partial
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -25,15 +24,6 @@ from ..module_utils.unfinished.plan import plan
 from ..module_utils.unfinished.table import Run
 from ..module_utils.vms.ssh_options import ssh_file_options
 from .next_commands import playbook_command, public_settings
-
-
-def mysql_module(name: str) -> str:
-    """The full name of a MySQL module. Ansible 12 has only community.mysql, which later versions deprecate."""
-    try:
-        import_module("ansible_collections.ansible.mysql")
-    except ImportError:
-        return f"community.mysql.{name}"
-    return f"ansible.mysql.{name}"
 
 
 def host_variables(

@@ -42,7 +42,7 @@ class TaskVariables(Variables):
         return self._values[name]
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._templar.available_variables)
+        yield from self._templar.available_variables
 
     def __len__(self) -> int:
         return len(self._templar.available_variables)

@@ -24,10 +24,10 @@ from tests.e2e.harness.result import Result
 from tests.e2e.harness.shell import TASK_RECORDER, as_typed, extra_vars, run
 from tests.e2e.harness.site import program
 from tests.e2e.services.awx_api import PRIVATE_URL, Controller, running_controller
-from tests.e2e.services.awx_jobs import Awx, login, needs_awx_collection
+from tests.e2e.services.awx_jobs import Awx, login
 from tests.repository import commit_all
 
-pytestmark = [pytest.mark.e2e, needs_awx_collection]
+pytestmark = pytest.mark.e2e
 
 RELEASE_0_5_0 = "11e569bb"
 PROBE = "playbooks/probe.yml"

@@ -6,7 +6,6 @@ The tests of this module share one lab and one pair of writers, and run in the o
 from __future__ import annotations
 
 import json
-import os
 import re
 import subprocess
 import tarfile
@@ -29,7 +28,7 @@ from tests.e2e.harness.faults import container, play_with_fault
 from tests.e2e.harness.leaks import SUPER_USER_FILE, Recording
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
-from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS, SECOND, SHORT_DRAIN, program, running_site
+from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS, SHORT_DRAIN, running_site
 from tests.e2e.services.backups import CONFIRMED, DATA_NODES, rows, stored
 from tests.e2e.services.database import DATABASE, MANAGER, password_file, sql
 from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, driver_properties, formats, on_driver
@@ -52,7 +51,6 @@ VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
 MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 66, 355, 74
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
 SETTINGS = "group_vars/all/settings.yml"
-COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
 
 def add_settings(site, lines):
@@ -205,21 +203,6 @@ def test_a_second_run_changes_nothing(site, platform):
     assert (platform.revisions(), platform.versions()) == before
     assert "[SUCCESS]" in result.output
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
-
-
-def inventory(ansible_inventory, site):
-    """The members of each group, and what the inventory composes for each host."""
-    unrecorded = site.environment | {"ANSIBLE_LOG_PATH": os.devnull}  # its job is to print the settings
-    listed = json.loads(subprocess.check_output([ansible_inventory, "--list"], cwd=site.checkout, env=unrecorded))
-    hosts = listed.pop("_meta")["hostvars"]
-    groups = {name: sorted(group.get("hosts", [])) for name, group in listed.items()}
-    return {"groups": groups, "hosts": {host: {key: hosts[host][key] for key in COMPOSED} for host in hosts}}
-
-
-def test_both_versions_of_ansible_see_the_same_vms(site):
-    seen = inventory(program("ansible-inventory"), site)
-    assert seen["groups"]["zookeeper"] == ENSEMBLE
-    assert inventory(SECOND / "ansible-inventory", site.with_second_ansible()) == seen
 
 
 def root_entries(site):

@@ -24,10 +24,10 @@ from tests.e2e.harness.journals import failing
 from tests.e2e.harness.lab_under_test import wait_for
 from tests.e2e.harness.site import CLUSTER, Site, kill_tree, running_site
 from tests.e2e.services.awx_api import running_controller
-from tests.e2e.services.awx_jobs import Awx, Job, login, needs_awx_collection
+from tests.e2e.services.awx_jobs import Awx, Job, login
 from tests.e2e.services.database import MANAGER
 
-pytestmark = [pytest.mark.e2e, needs_awx_collection]
+pytestmark = pytest.mark.e2e
 
 SETTINGS = (
     "lambdafs_zookeeper_count=1",

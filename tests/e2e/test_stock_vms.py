@@ -1,4 +1,4 @@
-"""A region without upstream's AMIs: exported software, MySQL's packages, the second Ansible unaccelerated.
+"""A region without upstream's AMIs: exported software, MySQL's packages, no accelerator.
 
 The deployment runs in an organization's private subnets behind a bastion, and its operator may not change the network.
 The tests of this module share one lab, build on each other, and run in file order.
@@ -22,7 +22,7 @@ from tests.e2e.aws.snapshot import differences, snapshot
 from tests.e2e.harness.lab_under_test import known_hosts_of
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
-from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, SECOND, SHORT_DRAIN, TOKEN_HELPER, running_site
+from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
 from tests.e2e.services.backups import BACKUP, DATA_NODES, RESTORE
 from tests.e2e.services.database import MANAGER
 from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER
@@ -37,7 +37,7 @@ REGION = "eu-central-1"
 EKS_CLUSTER = "lambda-fs-eks-cluster"
 EXPORT = "playbooks/export_software.yml"
 INSTALL = Task("Install the missing software archives")
-NEW_LOCATIONS = (TOKEN_HELPER, Task("Record the deployment's software"))
+NEW_LOCATIONS = (Task("Record the deployment's software"),)
 """These record where the AWS CLI and the bundle are."""
 SMALLEST = (
     f"lambdafs_region={REGION}",
@@ -153,8 +153,8 @@ def other_region(site, bundle, organization):
         yield replace(site, settings=settings, environment=site.environment | {"ANSIBLE_SSH_ARGS": ssh})
 
 
-def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(site, other_region):
-    result = other_region.with_second_ansible().shell(
+def test_an_unaccelerated_run_deploys_the_bundle_on_stock_vms_through_a_bastion(site, other_region):
+    result = other_region.shell(
         "ansible-playbook site.yml -e lambdafs_region=eu-central-1 -e lambdafs_software=~/lambdafs-software",
         environment={"LAMBDAFS_ACCELERATOR": "off"},
     )
@@ -207,19 +207,16 @@ def test_stock_vms_get_the_old_openssl_from_the_bundle_and_the_option_that_their
     assert "-XX:-UseContainerSupport" in in_login
 
 
-def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region, bundle):
+def test_the_bundle_at_a_url_changes_nothing(other_region, bundle):
     with serving(bundle, other_region.address(GATEWAY)) as url:
         result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=NEW_LOCATIONS)
     assert len(result.changed) == 8, "the control node, six VMs and the client"
     assert "[SUCCESS]" in result.output
 
 
-def test_the_second_ansible_with_the_accelerator_and_a_moved_bundle_changes_nothing(other_region, bundle):
-    sites = other_region, other_region.with_second_ansible()
-    assert len({re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in sites}) == 2
-    (other_region.checkout / ".cache").symlink_to(SECOND.parents[1])
+def test_a_moved_bundle_changes_nothing(other_region, bundle):
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
-    result = other_region.shell(".cache/second-venv/bin/ansible-playbook site.yml", "-e", moved)
+    result = other_region.shell("ansible-playbook site.yml", "-e", moved)
     assert result.unchanged(but=NEW_LOCATIONS).warnings_without_setting == []
 
 

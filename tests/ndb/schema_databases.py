@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import pymysql
 import yaml
@@ -33,7 +33,7 @@ VIEWS = {
     " REFERENCED_TABLE_NAME, REFERENCED_COLUMN_NAME",
     "PARTITIONS": "TABLE_NAME, PARTITION_NAME, PARTITION_METHOD, PARTITION_EXPRESSION, PARTITION_ORDINAL_POSITION",
 }
-Connection: TypeAlias = "pymysql.Connection[Any]"
+type Connection = pymysql.Connection[Any]
 
 
 def query(connection: Connection, sql: str) -> list[tuple[Any, ...]]:

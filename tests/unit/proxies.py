@@ -21,7 +21,7 @@ from lab.openwhisk.pool import Pools
 from lab.openwhisk.release import Invoker
 from lab.settings import cache_root
 from lab.software import mmdebstrap
-from lab.software.second_python import loader_command
+from lab.software.ndb_bundle import LOADER
 
 CONCURRENCY = 4
 WEB = "/api/v1/web/whisk.system/default/"
@@ -131,10 +131,12 @@ def program(name):
     directory = cache_root() / "proxies"
     with exclusive(directory):
         root = mmdebstrap.once(_SUITE, directory / _SUITE, ["haproxy"], lambda *_, **__: None, *mmdebstrap.EXTRACT)
+    libraries = root / "usr/lib/x86_64-linux-gnu"
+    loader = [str(libraries / LOADER), "--library-path", str(libraries)]
     if name == "haproxy":
-        return [*loader_command(root), str(root / "usr/sbin/haproxy")]
+        return [*loader, str(root / "usr/sbin/haproxy")]
     nginx = packages.ensure(lambda *_, **__: None, *_NGINX)
-    return [*loader_command(root), "--preload", str(nginx / "libpcre.so.1"), str(nginx / "nginx")]
+    return [*loader, "--preload", str(nginx / "libpcre.so.1"), str(nginx / "nginx")]
 
 
 @dataclass(frozen=True)

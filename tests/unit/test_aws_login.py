@@ -76,7 +76,7 @@ def test_the_locked_packages_use_the_profile(environment, command):
 
 def test_without_the_package_the_only_error_is_the_command_that_installs_it(environment, tmp_path):
     (tmp_path / "sitecustomize.py").write_text("import sys\nsys.modules['awscrt'] = None\n", encoding="ascii")
-    done = run("ansible-playbook site.yml", environment | {"PYTHONPATH": str(tmp_path)})
+    done = run("ansible-playbook site.yml", environment | {"PYTHONPATH": str(tmp_path), "PYTHONWARNINGS": "ignore:DSA"})
     (error,) = done.stderr.strip().splitlines()
     assert done.returncode == 1
     assert shlex.split(error.partition(": run ")[2])[-2:] == ["-r", str(ROOT / "requirements.in")]

@@ -15,7 +15,6 @@ from tests.repository import ROOT, project_files
 MODULE = re.compile(
     r"^[ -]+(?:module: )?((?:amazon|ansible|community|kubernetes|lambdafs)\.\w+\.\w+)(?::|$)", re.MULTILINE
 )
-MYSQL_MODULE = re.compile(r"'(\w+)' \| lambdafs\.cluster\._mysql_module")
 NOT_MODULES = re.compile(r"ansible\.builtin\.(?:import_|include_(?:tasks|role)|meta)")
 
 
@@ -23,20 +22,9 @@ def test_no_module_is_missing_or_deprecated(tmp_path: Path) -> None:
     files = [path for path in project_files() if path.parts[0] in {"roles", "playbooks"} and path.suffix == ".yml"]
     text = "\n".join((ROOT / path).read_text(encoding="utf-8") for path in files)
     modules = sorted(name for name in set(MODULE.findall(text)) if not NOT_MODULES.match(name))
-    mysql = sorted(set(MYSQL_MODULE.findall(text)))
     assert "amazon.aws.ec2_instance" in modules
-    assert "mysql_user" in mysql
-    # Ansible resolves a module's name when it loads the task, and a templated name when it runs the task
-    tasks: list[dict[str, object]] = [{name: {}, "tags": ["never"]} for name in modules]
-    tasks += [
-        {
-            "action": f"{{{{ '{name}' | lambdafs.cluster._mysql_module }}}}",
-            "args": {"login_unix_socket": str(tmp_path / "unused.sock"), "no_such_option": True},
-            "register": "result",
-            "failed_when": "result.msg is not search('missing required arguments|Unsupported parameters')",
-        }
-        for name in mysql
-    ]
+    # Ansible resolves a module's name when it loads the task
+    tasks = [{name: {}, "tags": ["never"]} for name in modules]
     playbook = tmp_path / "modules.yml"
     playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]), "utf-8")
     (tmp_path / "ansible.cfg").write_text(f"[defaults]\ncollections_path = {ROOT / 'collections'}\n", "utf-8")

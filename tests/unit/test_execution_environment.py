@@ -11,13 +11,12 @@ import pytest
 import yaml
 from packaging.requirements import Requirement
 
-from lab.kubernetes.packages import HELM_4
 from tests.repository import ROOT
 
 BUILDER = str(Path(sys.executable).with_name("ansible-builder"))
 DEFINITION = yaml.safe_load((ROOT / "execution-environment.yml").read_text(encoding="utf-8"))
 LOCK = (ROOT / "requirements.txt").read_text(encoding="utf-8")
-PYTHON = "3.12"
+PYTHON = (ROOT / ".python-version").read_text(encoding="utf-8").strip()
 """Of the base image."""
 
 
@@ -39,7 +38,7 @@ def test_introspection_finds_what_the_collection_needs() -> None:
     packages = {re.split(r"[ =<>;#]", line)[0] for line in found["python"]}
     # The base of every execution environment brings PyYAML
     assert packages == required() - {"PyYAML"}
-    assert {"openssh-clients", "git-core", "helm", "unzip", "zstd"} <= {line.split()[0] for line in found["system"]}
+    assert {"openssh-clients", "git-core", "helm"} <= {line.split()[0] for line in found["system"]}
 
 
 def test_a_build_context_is_created(tmp_path: Path) -> None:
@@ -47,8 +46,6 @@ def test_a_build_context_is_created(tmp_path: Path) -> None:
     ansible_builder("create", "--context", str(tmp_path), "--output-filename", "Containerfile")
     steps = (tmp_path / "Containerfile").read_text(encoding="utf-8")
     assert f'EE_BASE_IMAGE="{DEFINITION["images"]["base_image"]["name"]}"' in steps
-    assert HELM_4.file in steps
-    assert HELM_4.sha256 in steps
     assert (tmp_path / "_build/locks/requirements.txt").read_text(encoding="utf-8") == LOCK
 
 

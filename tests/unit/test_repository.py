@@ -73,8 +73,6 @@ COLLECTION_NAME = re.compile(
 
 # Used by one playbook alone, by those who have AWX
 OPTIONAL = {"awx.awx"}
-# Installed as a dependency of community.mysql 5; a direct dependency would exclude Ansible 12
-INDIRECT = {"ansible.mysql"}
 
 
 def text_of(path: Path) -> str:
@@ -205,7 +203,7 @@ def test_every_collection_that_is_used_is_a_dependency_and_every_dependency_is_u
         if path.suffix in {".yml", ".py", ".j2"}
         for found in COLLECTION_NAME.finditer(text_of(path))
     }
-    assert used - OPTIONAL - INDIRECT == set(load("galaxy.yml")["dependencies"])
+    assert used - OPTIONAL == set(load("galaxy.yml")["dependencies"])
 
 
 def test_every_shell_script_stops_at_the_first_error() -> None:

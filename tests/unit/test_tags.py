@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import subprocess
-from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -33,8 +32,6 @@ def declaration(name: str) -> Declaration:
 
 @pytest.mark.parametrize("name", ENTRY_POINTS)
 def test_the_declared_tags_are_the_real_ones(name: str) -> None:
-    if name == "awx" and not find_spec("ansible_collections.awx"):
-        pytest.skip("awx.awx is not installed: newer Ansible packages do not include it")
     command = ["ansible-playbook", "-i", "other,", f"playbooks/{name}.yml", "--list-tags", "--tags", "all,never"]
     listed = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True).stdout
     real = {tag for tags in re.findall(r"TASK TAGS: \[(.*)\]", listed) for tag in re.findall(r"\w+", tags)}

@@ -265,8 +265,7 @@ def invalid_parameter(message: str, **names: str) -> InvalidParameterException:
 class UnsupportedAvailabilityZoneException(EKSError):
     """EKS's 400 error for subnets in an Availability Zone without control planes."""
 
-    TYPE = "UnsupportedAvailabilityZoneException"
-    STATUS = 400
+    code = "UnsupportedAvailabilityZoneException"
 
 
 def unsupported_zone(cluster: str, zone: str, valid: list[str]) -> UnsupportedAvailabilityZoneException:

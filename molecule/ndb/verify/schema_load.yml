@@ -9,8 +9,7 @@
     kill_name: schema_load
   tasks:
     - name: Select a database that does not exist
-      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_query:
         login_unix_socket: "{{ ndb_sql_socket }}"
         query: "DROP DATABASE IF EXISTS {{ ndb_sql_database }}"
 
@@ -32,8 +31,7 @@
       ansible.builtin.include_tasks: tasks/killed.yml
 
     - name: Count the tables that were created after the kill
-      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_query:
         login_unix_socket: "{{ ndb_sql_socket }}"
         query: >-
           SELECT COUNT(*) AS number FROM information_schema.TABLES

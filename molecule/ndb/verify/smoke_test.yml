@@ -16,8 +16,7 @@
           - (cluster.nodes | selectattr('id', '==', 145) | first).connected
 
     - name: Create an NDB table as the administrator
-      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_query:
         login_unix_socket: /run/lambdafs-mysqld/mysqld.sock
         query:
           - CREATE DATABASE IF NOT EXISTS vanilla_hopsfs

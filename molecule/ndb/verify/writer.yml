@@ -10,8 +10,7 @@
         mode: "0755"
 
     - name: Create the writer's table
-      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_query:
         login_unix_socket: /run/lambdafs-mysqld/mysqld.sock
         query:
           - CREATE DATABASE IF NOT EXISTS vanilla_hopsfs

@@ -8,11 +8,8 @@ from collections.abc import Callable
 from functools import wraps
 from traceback import walk_tb
 
-try:
-    # Since ansible-core 2.22 a result keeps its secrets until it is displayed, and a task may store the message
-    from ansible.module_utils.secrets import mask_secrets
-except ImportError:
-    mask_secrets = str  # fail_json() removes them
+# A result keeps its secrets until it is displayed, and a task may store the message
+from ansible.module_utils.secrets import mask_secrets
 
 
 def reports_errors(main: Callable[[], None]) -> Callable[[], None]:

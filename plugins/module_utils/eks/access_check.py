@@ -7,7 +7,6 @@ import base64
 import http.client
 import json
 import ssl
-import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
@@ -80,7 +79,6 @@ def library_problem() -> str | None:
     if not create_urllib3_context().verify_flags & ssl.VERIFY_X509_STRICT:
         return None
     return (
-        f"urllib3 on Python {sys.version_info[0]}.{sys.version_info[1]} rejects the certificates of EKS clusters, "
-        "which lack key identifiers; expected urllib3 before 2.4, or an older Python: install the versions in "
-        "requirements.txt"
+        "This urllib3 rejects the certificates of EKS clusters, which lack key identifiers; expected urllib3 before "
+        "2.4: install the versions in requirements.txt"
     )

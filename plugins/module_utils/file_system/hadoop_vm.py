@@ -124,7 +124,7 @@ def unlinked(links: Mapping[str, str]) -> list[str]:
 
     def leads(link: str, place: str) -> bool:
         # Path.readlink came with Python 3.9
-        return Path(link).is_symlink() and os.readlink(link) == place and Path(place).exists()  # noqa: PTH115
+        return Path(link).is_symlink() and os.readlink(link) == place and Path(place).exists()
 
     return [link for link, place in links.items() if not leads(link, place)]
 

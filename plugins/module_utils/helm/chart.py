@@ -143,13 +143,11 @@ def _unpack(archive: Path, folder: Path) -> None:
     try:
         with tarfile.open(archive) as tar:
             members = [member for member in tar if member.isfile() or member.isdir()]
-            # An extraction filter is not enough, because Python 3.11.2 of Debian 12 does not support it
-            if strange := [one.name for one in members if ".." in Path(one.name).parts or one.name.startswith("/")]:
-                raise ChartError(
-                    f"{archive} has {strange[0]} outside its directory; expected a .tgz created by helm package"
-                )
-            tar.extraction_filter = getattr(tarfile, "data_filter", None)
-            tar.extractall(folder, members)  # noqa: S202
+            tar.extractall(folder, members, filter="data")
+    except tarfile.OutsideDestinationError as error:
+        raise ChartError(
+            f"{archive} has {error.tarinfo.name} outside its directory; expected a .tgz created by helm package"
+        ) from error
     except tarfile.TarError as error:
         raise ChartError(
             f"{archive} is not a chart archive ({error}); expected a .tgz created by helm package"

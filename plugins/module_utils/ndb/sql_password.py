@@ -6,16 +6,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .sql_connection import SqlServer
+from ansible_collections.ansible.mysql.plugins.module_utils.implementations.mysql.hash import mysql_sha256_password_hash
 
-try:
-    from ansible_collections.ansible.mysql.plugins.module_utils.implementations.mysql.hash import (
-        mysql_sha256_password_hash,
-    )
-except ImportError:  # Ansible 12 has the collection under its old name only
-    from ansible_collections.community.mysql.plugins.module_utils.implementations.mysql.hash import (
-        mysql_sha256_password_hash,
-    )
+from .sql_connection import SqlServer
 
 ACCOUNT = (
     "SELECT authentication_string, User_attributes->>'$.additional_password' IS NOT NULL,"

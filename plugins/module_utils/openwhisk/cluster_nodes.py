@@ -140,4 +140,4 @@ def _allocatable(node: Mapping[str, Any], resource: str) -> Decimal:
     from kubernetes.utils import parse_quantity
 
     quantity = node.get("status", {}).get("allocatable", {}).get(resource, "0")
-    return Decimal(parse_quantity(quantity))  # type: ignore[no-untyped-call] # the client has no types
+    return Decimal(parse_quantity(quantity))

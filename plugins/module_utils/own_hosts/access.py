@@ -13,7 +13,6 @@ from .inspection import MINIMUM_PYTHON
 # As _own_host_info and each ansible-core report it
 _NO_PYTHON = re.compile(r"requires (a minimum of )?Python|module interpreter .* was not found")
 _ABOUT_PASSWORD = re.compile(r"password|authenticat", re.IGNORECASE)
-_FIRST_CORE_FOR_SUDO_RS = (2, 22)
 _ON_CONTROL_NODE = {"backup": {"list", "verify"}, "restore": {"state"}}
 _WITHOUT_SOME_HOSTS = ("backup", "support_bundle", "teardown")
 
@@ -42,25 +41,16 @@ class BecomeFailure:
         host: its name.
         text: what Ansible or sudo has reported.
         has_password: whether the run has a password for it.
-        program: the output of the become program's --version.
-        core: the major and minor version of ansible-core.
     """
 
     host: str
     text: str
     has_password: bool
-    program: str
-    core: tuple[int, ...]
 
     @property
     def message(self) -> str:
         """With the remedy."""
         found = f"Could not become root on {self.host} ({self.text})"
-        if self._has_unknown_prompt:
-            return (
-                f"{found}; its sudo is sudo-rs, expected one whose password prompt this Ansible recognizes: set "
-                "ansible_become_exe for the host to the original sudo, which is sudo.ws on Ubuntu, or use Ansible 15"
-            )
         if self._needs_terminal:
             return (
                 f"{found}; its sudoers has the rule requiretty, expected sudo to work without a terminal: set "
@@ -75,7 +65,7 @@ class BecomeFailure:
     def ends_run(self, playbook: str, tags: Collection[str]) -> bool:
         """Whether the run is certain to need this host's root, or would report its servers as unreachable."""
         if playbook == "status":
-            return self._is_about_password or self._has_unknown_prompt or self._needs_terminal
+            return self._is_about_password or self._needs_terminal
         return "all" in tags and playbook not in _WITHOUT_SOME_HOSTS
 
     @property
@@ -85,7 +75,3 @@ class BecomeFailure:
     @property
     def _needs_terminal(self) -> bool:
         return "must have a tty" in self.text
-
-    @property
-    def _has_unknown_prompt(self) -> bool:
-        return self.has_password and "sudo-rs" in self.program and self.core < _FIRST_CORE_FOR_SUDO_RS

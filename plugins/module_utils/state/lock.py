@@ -16,7 +16,6 @@ import fcntl
 import getpass
 import json
 import os
-import select
 import signal
 import socket
 import sys
@@ -41,6 +40,7 @@ HELD = "held"
 LEASE = 30
 RENEWAL = 5
 _RETRY_INTERVAL = 0.5
+_EXIT_INTERVAL = 0.1
 _LONGEST_WAIT = 3 * LEASE
 _MOST_CLAIMS = 10
 _UNKNOWN = {"id": "", "user": "somebody", "host": "another machine", "pid": 0, "since": "now", "renewed": 0}
@@ -54,12 +54,17 @@ def describe(holder: dict[str, Any]) -> str:
     return f"{holder['user']}@{holder['host']} (process {holder['pid']}, since {holder['since']})"
 
 
+def _status(pid: int) -> list[str]:
+    """The fields that follow the command in /proc/PID/stat, if the system provides them."""
+    try:
+        return Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].decode().split()
+    except OSError:
+        return []
+
+
 def start_time(pid: int) -> str:
     """The start time of a process in clock ticks, if the system provides it."""
-    try:
-        return Path(f"/proc/{pid}/stat").read_text(encoding="utf-8").rpartition(")")[2].split()[19]
-    except OSError:
-        return ""
+    return "".join(_status(pid)[19:20])
 
 
 def identity_of(pid: int) -> dict[str, Any]:
@@ -225,22 +230,24 @@ def acquire(
 
 def exit_waiter(pid: int) -> Callable[[float | None], bool]:
     """Return a function that waits for a process to exit, with an optional timeout, and returns whether it has."""
-    if hasattr(os, "pidfd_open"):
+    # macOS and conda's Python have no os.pidfd_open
+    started = start_time(pid)
+
+    def has_ended() -> bool:
         try:
-            descriptor = os.pidfd_open(pid)
-        except ProcessLookupError:
-            return lambda _seconds: True
-        return lambda seconds: bool(select.select([descriptor], [], [], seconds)[0])
+            os.kill(pid, 0)
+        except OSError:
+            return True
+        # A process that has exited is a zombie until its parent collects it
+        return _status(pid)[:1] == ["Z"] or start_time(pid) != started
 
     def wait(seconds: float | None) -> bool:
         end = time.monotonic() + (float("inf") if seconds is None else seconds)
-        while time.monotonic() < end:
-            try:
-                os.kill(pid, 0)
-            except ProcessLookupError:
-                return True
-            threading.Event().wait(1)
-        return False
+        while not has_ended():
+            if time.monotonic() >= end:
+                return False
+            threading.Event().wait(_EXIT_INTERVAL)
+        return True
 
     return wait
 

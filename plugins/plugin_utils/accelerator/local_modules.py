@@ -14,7 +14,6 @@ from ansible.module_utils._internal._ansiballz import _loader
 from ansible.module_utils.common.json import Direction, get_module_encoder
 from ansible.plugins.action import ActionBase
 from ansible.plugins.connection.local import Connection
-from ansible.release import __version__
 from ansible.utils.display import Display
 
 from .fork import can_fork, python_call, run_forked
@@ -24,8 +23,6 @@ _HEAD = b"# A module that lambdafs.cluster.accelerator has not packed\n"
 _PROGRAM = "from ansible.module_utils._internal._ansiballz import _loader\n_loader.run_module(**{!r})\n"
 # A module that restarts in another Python needs its payload, and one with metadata may use another serialization
 _NEEDS_PAYLOAD = ("respawn", "\nMETADATA")
-# Since 2.22 a payload lists the secrets to mask. A fork inherits all that are registered, so none have to be added
-_SECRETS: dict[str, Any] = {} if __version__.startswith(("2.19.", "2.20.", "2.21.")) else {"secrets": frozenset()}
 
 display = Display()
 
@@ -36,7 +33,7 @@ def patch() -> Patch:
     execute = checked(Connection.exec_command, "self", "cmd", "in_data", "sudoable")
     checked(ActionBase._is_pipelining_enabled, "self", "module_style")
     checked(ActionBase._compute_environment_string, "self", "raw_environment_out")
-    checked(_loader.run_module, "json_params", "profile", "module_fqn", "modlib_path", "extensions", *_SECRETS)
+    checked(_loader.run_module, "json_params", "profile", "module_fqn", "modlib_path", "extensions", "secrets")
 
     def configure_module(self: Any, module_name: str, module_args: Any, task_vars: Mapping[str, Any]) -> Any:
         if _runs_locally(self) and (module := _importable(self, module_name)):
@@ -92,4 +89,5 @@ def _program(name: str, module_args: Any, profile: str) -> bytes:
     encoder = get_module_encoder(profile, Direction.CONTROLLER_TO_MODULE)
     parameters = json.dumps({"ANSIBLE_MODULE_ARGS": module_args}, cls=encoder).encode()
     call = {"json_params": parameters, "profile": profile, "module_fqn": name, "modlib_path": "", "extensions": {}}
-    return _HEAD + _PROGRAM.format(call | _SECRETS).encode()
+    # A payload lists the secrets to mask. A fork inherits all that are registered, so none have to be added
+    return _HEAD + _PROGRAM.format(call | {"secrets": frozenset()}).encode()

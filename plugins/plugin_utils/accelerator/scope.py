@@ -9,7 +9,7 @@ from pathlib import Path
 
 from ansible import release
 
-TESTED = ("2.19", "2.20", "2.21", "2.22")
+TESTED = ("2.22",)
 """Minor versions of ansible-core on which the accelerator's tests and a rerun of site.yml have passed."""
 COLLECTION = Path(__file__).resolve().parents[3]
 _PLAYBOOKS = [COLLECTION / name for name in ("playbooks", "playbooks/plays", "playbooks/plays/tasks")]

@@ -84,7 +84,7 @@ class _Compiler:
     def _stored(self, key: str, environment: Any, source: str, build: Callable[[], Any]) -> Any:
         try:
             bucket = self._store.get_bucket(environment, key, None, source)
-        except (OSError, EOFError, UnpicklingError):  # unreadable or truncated
+        except OSError, EOFError, UnpicklingError:  # unreadable or truncated
             return build()
         if bucket.code is None:
             bucket.code = build()
@@ -107,7 +107,7 @@ def _is_own_text(source: str) -> bool:
 def _text_of(path: str) -> str:
     try:
         return _squeezed(Path(path).read_text(encoding="utf-8"))
-    except (OSError, UnicodeDecodeError):
+    except OSError, UnicodeDecodeError:
         return ""
 
 

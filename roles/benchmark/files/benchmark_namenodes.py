@@ -176,7 +176,7 @@ def terminate(url: str, key: str, ca_file: str) -> str:
     except urllib.error.HTTPError as error:
         with error:
             return "" if error.code in _ACTION_FAILED else f"POST {url}: HTTP {error.code}"
-    except socket.timeout:  # noqa: UP041 # no TimeoutError before Python 3.10
+    except socket.timeout:  # no TimeoutError before Python 3.10
         return ""  # OpenWhisk has the request, and may still run it
     except OSError as error:
         return f"POST {url}: {error}"

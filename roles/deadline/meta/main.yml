@@ -3,7 +3,7 @@ galaxy_info:
   author: lambdafs.cluster developers
   description: Internal role that stops a deployment some time after the last playbook
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms: []
 dependencies:
   - role: lambdafs.cluster.values

@@ -3,7 +3,7 @@
 - name: End the role in the collection's own playbooks, which have imported bind.yml
   ansible.builtin.meta: end_role
   when: playbook_dir | realpath | regex_replace('/plays$') == (role_path ~ '/../../playbooks') | realpath
-  # "always", or a tag that still runs when that is skipped. ansible-core 2.22 fails on a list here
+  # "always", or a tag that still runs when that is skipped. Ansible fails on a list here
   tags: &tags
     - "{{ (['always'] + ansible_run_tags | list) | reject('in', ansible_skip_tags) | first | default('always') }}"
 

@@ -76,8 +76,7 @@
 
     # auth_socket authenticates by operating system user, so there is no password
     - name: Create a MySQL account with read access to ndbinfo
-      action: "{{ 'mysql_user' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_user:
         login_unix_socket: "{{ deployment_metrics_ndb_sql_socket }}"
         config_file: "" # root's .my.cnf is for another server
         name: "{{ __deployment_metrics_account }}"

@@ -12,8 +12,7 @@
   when: _ndb_sql_plan.serves and ndb_sql_password | length > 0
 
 - name: Create or update the file system account
-  action: "{{ 'mysql_user' | lambdafs.cluster._mysql_module }}"
-  args:
+  ansible.mysql.mysql_user:
     login_unix_socket: "{{ ndb_sql_socket }}"
     config_file: "" # root's .my.cnf is for another server
     connect_timeout: "{{ ndb_sql_start_timeout }}"

@@ -18,8 +18,7 @@
   run_once: true
 
 - name: Check that the NDB storage engine is available
-  action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-  args:
+  ansible.mysql.mysql_query:
     login_unix_socket: "{{ ndb_sql_socket }}"
     config_file: "" # root's .my.cnf is for another server
     connect_timeout: "{{ ndb_sql_start_timeout }}"

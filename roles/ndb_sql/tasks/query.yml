@@ -2,8 +2,7 @@
 - name: Wait until the SQL node responds
   block:
     - name: Query the NDB engine status and the numbers of known and connected data nodes
-      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-      args:
+      ansible.mysql.mysql_query:
         login_unix_socket: "{{ ndb_sql_socket }}"
         config_file: "" # root's .my.cnf is for another server
         connect_timeout: "{{ ndb_sql_start_timeout }}"

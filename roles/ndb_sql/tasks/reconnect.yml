@@ -7,8 +7,7 @@
   run_once: true
 
 - name: Wait for the SQL node to connect to the started data nodes
-  action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-  args:
+  ansible.mysql.mysql_query:
     login_unix_socket: "{{ ndb_sql_socket }}"
     config_file: "" # root's .my.cnf is for another server
     connect_timeout: "{{ ndb_sql_start_timeout }}"

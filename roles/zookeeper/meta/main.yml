@@ -3,7 +3,7 @@ galaxy_info:
   author: lambdafs.cluster developers
   description: A ZooKeeper ensemble with the znodes of the NameNode deployments
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

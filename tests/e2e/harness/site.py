@@ -30,10 +30,6 @@ from tests.e2e.harness.subnets import free_subnet
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 CLUSTER = "lambdafs"
-SECOND = CHECKOUT / ".cache" / "second-venv" / "bin"
-"""The programs of `make second-venv`."""
-TOKEN_HELPER = Task("Write the kubeconfig and its token helper")
-"""The helper calls the AWS CLI of the environment that wrote it, so a run from another one rewrites it."""
 ONLY_ZOOKEEPER = (
     "lambdafs_ndb_mgmd_count=0",
     "lambdafs_ndb_datanode_count=0",
@@ -199,11 +195,6 @@ class Site:
         own = {"ANSIBLE_CONFIG": checkout / "ansible.cfg", "ANSIBLE_INVENTORY": checkout / "inventory" / "lab"}
         environment = self.environment | {name: str(path) for name, path in own.items()}
         return replace(self, checkout=checkout, environment=environment)
-
-    def with_second_ansible(self) -> Site:
-        """The same lab, used with the other half of the lock."""
-        environment = self.environment | {"PATH": f"{SECOND}{os.pathsep}{self.environment['PATH']}"}
-        return replace(self, ansible_playbook=str(SECOND / "ansible-playbook"), environment=environment)
 
     def client(self, service: str, region: str = "us-east-1") -> Any:
         """A boto3 client of the lab's API."""

@@ -18,7 +18,6 @@ from pathlib import Path
 import yaml
 
 from lab.kubernetes import packages
-from lab.software import second_python
 from tests.e2e.harness import shell
 from tests.e2e.harness.result import Result
 from tests.e2e.harness.site import Site
@@ -26,7 +25,6 @@ from tests.repository import ROOT
 from tests.ssh_agent import crowded_agent
 
 ACCOUNT = pwd.getpwnam("nobody")
-NEWEST_ANSIBLE_NEEDS = (3, 13)
 _AS_ACCOUNT = ("setpriv", f"--reuid={ACCOUNT.pw_uid}", f"--regid={ACCOUNT.pw_gid}", "--clear-groups")
 _STATES = ".local/state/lambdafs"
 _DEFAULTS_IN_HOME = ("lambdafs_state_dir", "lambdafs_ssh_private_key_file")
@@ -38,7 +36,7 @@ class Operator:
 
     home: Path
     python: Path
-    """An interpreter that the account can run, and that is new enough for the newest Ansible."""
+    """An interpreter that the account can run."""
     environment: dict[str, str]
 
     @property
@@ -73,7 +71,7 @@ def unprivileged_operator(site: Site, **settings: object) -> Iterator[Operator]:
         # The site's own checks use the operator's state directory
         site.state.parent.mkdir(exist_ok=True)
         site.state.symlink_to(home / _STATES / site.cluster)
-        yield Operator(home, _python(root), lab | shell_variables | shell.TASK_RECORDER)
+        yield Operator(home, Path(sys.executable).resolve(), lab | shell_variables | shell.TASK_RECORDER)
 
 
 def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[str, str]:
@@ -105,14 +103,3 @@ def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[st
         os.lchown(path, ACCOUNT.pw_uid, ACCOUNT.pw_gid)
     del lab["AWS_CONFIG_FILE"], lab["AWS_SHARED_CREDENTIALS_FILE"]
     return lab | {"LAMBDAFS_LAB_STATE": str(copies), "LAMBDAFS_LAB_NDB_ARCHIVE": str(copies / archive.name)}
-
-
-def _python(root: Path) -> Path:
-    if sys.version_info >= NEWEST_ANSIBLE_NEEDS:
-        return Path(sys.executable).resolve()
-    copy = root / "python"
-    # Only usr: the tree also has device files, and a copy of /dev/zero never ends
-    shutil.copytree(second_python.ensure(print).parents[1], copy / "usr", symlinks=True)
-    program = copy / "usr/bin/python"
-    program.write_text(second_python.wrapper(copy), encoding="utf-8")
-    return program

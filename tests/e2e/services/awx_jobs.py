@@ -10,7 +10,6 @@ import os
 import shlex
 import shutil
 import subprocess
-import sys
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -19,14 +18,10 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import ansible_runner  # type: ignore[import-untyped]
-import pytest
 
 from tests.e2e.harness.site import program
 from tests.e2e.services.awx_api import SYSTEM_ADMIN, Controller
 
-needs_awx_collection = pytest.mark.skipif(
-    sys.version_info >= (3, 12), reason="awx.awx comes with the older bundle of collections alone"
-)
 ALWAYS = {
     "awx_job_id": 1,
     "awx_job_launch_type": "manual",
@@ -103,7 +98,7 @@ class Awx:
         """Query the inventory source for hosts, groups and variables."""
         source = self._controller.named("inventory_sources")["lambdafs VMs"]
         environment = self._environment([self._controller.objects["credentials"][source["credential"]]])
-        # ansible-core 2.19 ignores the variable for the collections that AWX sets
+        # Ansible ignores the variable for the collections that AWX sets
         environment |= {"ANSIBLE_INVENTORY_UNPARSED_FAILED": "True", "ANSIBLE_COLLECTIONS_PATHS": "/runner/collections"}
         with self._job_directory() as job_directory:
             path = job_directory / "job" / "project" / source["source_path"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shlex
 from pathlib import Path
+from resource import RLIM_INFINITY
 
 import pytest
 
@@ -41,7 +42,7 @@ def test_limits_are_lowered_only_where_they_may_not_be_raised() -> None:
     [
         (20000, 96343, 32768, ["nofile=20000:20000", "nproc=32768:32768"]),
         (20000, 1000, 32768, ["nofile=20000:20000", "nproc=1000:1000"]),
-        (-1, -1, 4194304, ["nofile=1048576:1048576", "nproc=1048576:1048576"]),
+        (RLIM_INFINITY, RLIM_INFINITY, 4194304, ["nofile=1048576:1048576", "nproc=1048576:1048576"]),
     ],
 )
 def test_default_ulimits(nofile: int, nproc: int, pid_max: int, expected: list[str]) -> None:

@@ -14,7 +14,7 @@ from tests.unit.roles.role_templates import Roles
 from tests.unit.static_hosts import play
 
 PHRASE = "open sesame"
-# Stands for the lookup of awx.awx, which newer bundles lack, on an AWX with the inventory of an earlier run
+# Stands for the lookup of awx.awx on an AWX with the inventory of an earlier run
 LOOKUP = """
 from ansible.plugins.lookup import LookupBase
 

@@ -22,7 +22,7 @@ def test_an_environment_is_current_only_where_it_was_created(tmp_path, relocate,
     old, new = tmp_path / "old place", tmp_path / "new place"
     venv.create(old / ".venv", symlinks=True)
     shutil.copytree(ROOT / "tools", old / "tools")
-    for name in ("Makefile", "requirements-dev.txt"):
+    for name in ("Makefile", ".python-version", "requirements-dev.txt"):
         shutil.copy2(ROOT / name, old)
     (old / ".venv/.synced").touch()
     assert is_current(old)

@@ -17,8 +17,7 @@
     timeout: 1200
 
 - name: Count these rows
-  action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
-  args:
+  ansible.mysql.mysql_query:
     login_unix_socket: /run/lambdafs-mysqld/mysqld.sock
     query: SELECT COUNT(*) AS number FROM vanilla_hopsfs.written WHERE id <= %s
     positional_args: ["{{ acknowledged_rows }}"]

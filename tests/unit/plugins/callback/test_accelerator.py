@@ -185,7 +185,7 @@ def test_results_are_the_same(on: Run, off: Run, project: Path) -> None:
     assert (ping, given, vaulted, has_path, prefix) == ("hällo", "a b", len(SECRET), True, str(project / "other"))
     assert "boom" in crash
     assert "unknown" in refused
-    assert masked is not __version__.startswith(("2.19.", "2.20.", "2.21."))
+    assert masked
 
 
 def test_warnings_of_a_forked_module_are_shown(on: Run) -> None:

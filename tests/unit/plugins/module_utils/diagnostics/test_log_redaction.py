@@ -23,7 +23,7 @@ def test_a_secret_is_found_at_any_place_and_other_bytes_stay(tmp_path, monkeypat
 def test_memory_does_not_grow_with_the_log(tmp_path, monkeypatch):
     monkeypatch.setattr(log_redaction, "_BLOCK_BYTES", 10_000)
     log = tmp_path / "leader.log"
-    log.write_bytes(b"an ordinary line of a log\n" * 40_000 + PLANTED)
+    log.write_bytes(b"an ordinary line of a log\n" * 120_000 + PLANTED)
     tracemalloc.start()
     try:
         assert redact_log(log, REDACTOR)

@@ -122,7 +122,7 @@ def test_a_chart_without_runtimes_is_refused(chart: Path, stage: Path) -> None:
         staged(ChartSource(str(chart)), [RUNTIMES], HELM, stage)
 
 
-@pytest.mark.parametrize("name", ["../values.yaml", "chart/../../values.yaml", "/tmp/values.yaml"])
+@pytest.mark.parametrize("name", ["../values.yaml", "chart/../../values.yaml"])
 def test_an_archive_with_paths_outside_its_directory_is_rejected(name: str, stage: Path, tmp_path: Path) -> None:
     archive = tmp_path / "strange.tgz"
     with tarfile.open(archive, "w:gz") as tar:

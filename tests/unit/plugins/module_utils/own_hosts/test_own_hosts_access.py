@@ -15,27 +15,24 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.inspect
 
 from tests.unit.static_hosts import play
 
-SUDO, SUDO_RS = "Sudo version 1.9.13p3", "sudo-rs 0.2.5"
 TIMEOUT, MISSING = "Timeout (12s) waiting for privilege escalation prompt", "Missing sudo password"
 NO_TTY = "sudo: sorry, you must have a tty to run sudo"
-REMEDIES = ("pass -K", "sudo.ws", "ansible_become_password", "ansible_user", "ansible_pipelining")
+REMEDIES = ("pass -K", "ansible_become_password", "ansible_user", "ansible_pipelining")
 
 
 @pytest.mark.parametrize(
-    ("text", "has_password", "program", "core", "remedy"),
+    ("text", "has_password", "remedy"),
     [
-        (MISSING, False, SUDO, (2, 19), "pass -K"),
-        ("sudo-rs: interactive authentication is required", False, SUDO_RS, (2, 19), "pass -K"),
-        (TIMEOUT, True, SUDO_RS, (2, 21), "sudo.ws"),
-        ("Incorrect sudo password", True, SUDO_RS, (2, 22), "ansible_become_password"),
-        ("Incorrect sudo password", True, SUDO, (2, 19), "ansible_become_password"),
-        ("/bin/sh: 1: sudo: not found", False, "", (2, 19), "ansible_user"),
-        (NO_TTY, False, SUDO, (2, 19), "ansible_pipelining"),
-        (f"Premature end of stream waiting for become success. {NO_TTY}", True, SUDO, (2, 19), "ansible_pipelining"),
+        (MISSING, False, "pass -K"),
+        ("sudo-rs: interactive authentication is required", False, "pass -K"),
+        ("Incorrect sudo password", True, "ansible_become_password"),
+        ("/bin/sh: 1: sudo: not found", False, "ansible_user"),
+        (NO_TTY, False, "ansible_pipelining"),
+        (f"Premature end of stream waiting for become success. {NO_TTY}", True, "ansible_pipelining"),
     ],
 )
-def test_a_failure_of_sudo_has_one_remedy(text, has_password, program, core, remedy):
-    message = BecomeFailure("node1", text, has_password, program, core).message
+def test_a_failure_of_sudo_has_one_remedy(text, has_password, remedy):
+    message = BecomeFailure("node1", text, has_password).message
     assert [one for one in ("node1", text, *REMEDIES) if one in message] == ["node1", text, remedy]
 
 
@@ -51,7 +48,7 @@ def test_a_failure_of_sudo_has_one_remedy(text, has_password, program, core, rem
     ],
 )
 def test_a_run_that_may_do_without_the_host_continues(playbook, tag, text, ends):
-    assert BecomeFailure("node1", text, False, SUDO, (2, 19)).ends_run(playbook, [tag]) is ends
+    assert BecomeFailure("node1", text, False).ends_run(playbook, [tag]) is ends
 
 
 def test_reading_backups_needs_no_sudo():
