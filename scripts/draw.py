@@ -67,7 +67,7 @@ def main(arguments: Sequence[str]) -> str | None:
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report_files import draw_report
     except ImportError as error:
         return (
-            f"{sys.executable} cannot import the collection ({error}), expected Python 3.15 or newer with Ansible: "
+            f"{sys.executable} cannot import the collection ({error}), expected Python 3.14 or newer with Ansible: "
             "activate its virtual environment, or run pip install ansible matplotlib scipy in a new one"
         )
     output = options.output or options.directories[0]

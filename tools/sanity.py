@@ -18,6 +18,9 @@ TREE = COLLECTIONS / "lambdafs" / "cluster"
 DEPENDENCIES = ("amazon", "ansible", "community")
 STAND_IN = ROOT / "tools" / "get_pip.py"
 PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
+# The test `pylint` of ansible-core 2.22 installs a package from GitHub, which a machine with only a mirror cannot reach
+PYLINT_CORE = "ansible-core==2.21.7"
+PYLINT_VENV = ROOT / ".cache" / "sanity-pylint"
 
 # What ansible-test prints when it cannot have its pip bootstrap script, and the errors that mean "not to be had here"
 DOWNLOAD_FAILED = re.compile(r"Download failed: (?P<error>.*)")
@@ -42,10 +45,10 @@ def unpack() -> None:
         (COLLECTIONS / namespace).symlink_to(bundle / namespace)
 
 
-def ansible_test(*arguments: str, capture: bool = False) -> subprocess.CompletedProcess[str]:
+def ansible_test(program: str, *arguments: str, capture: bool = False) -> subprocess.CompletedProcess[str]:
     """Run `ansible-test sanity` in the scratch tree; output goes to the terminal, or into the result if `capture`."""
     return subprocess.run(
-        ["ansible-test", "sanity", "--python", PYTHON, "--color", "no", *arguments],
+        [program, "sanity", "--python", PYTHON, "--color", "no", *arguments],
         cwd=TREE,
         text=True,
         check=False,
@@ -62,9 +65,9 @@ def refused_download(output: str) -> tuple[str, Path] | None:
     return failed["error"], Path(saved["path"])
 
 
-def prime() -> int:
+def prime(program: str, *selection: str) -> int:
     """Make the virtual environments of the sanity tests; returns ansible-test's exit code."""
-    first = ansible_test("--prime-venvs", capture=True)
+    first = ansible_test(program, *selection, "--prime-venvs", capture=True)
     if NOTHING_FOUND in first.stdout:
         raise ValueError(f"ansible-test found no file to test in {TREE}, expected the collection's own")
     refused = refused_download(first.stdout)
@@ -77,9 +80,21 @@ def prime() -> int:
     path.parent.mkdir(parents=True, exist_ok=True)
     shutil.copyfile(STAND_IN, path)
     try:
-        return ansible_test("--prime-venvs").returncode
+        return ansible_test(program, *selection, "--prime-venvs").returncode
     finally:
         path.unlink()
+
+
+def sanity(program: str, *arguments: str) -> int:
+    """Run the sanity tests that `arguments` select; returns ansible-test's exit code."""
+    return prime(program, *arguments) or ansible_test(program, *arguments).returncode
+
+
+def pylint() -> int:
+    """Run the test `pylint` with the ansible-test of PYLINT_CORE; returns its exit code."""
+    subprocess.run([sys.executable, "-m", "venv", PYLINT_VENV], check=True)
+    subprocess.run([PYLINT_VENV / "bin/pip", "install", "-q", "--disable-pip-version-check", PYLINT_CORE], check=True)
+    return sanity(str(PYLINT_VENV / "bin/ansible-test"), "--test", "pylint")
 
 
 def documentation() -> int:
@@ -97,7 +112,11 @@ def main(arguments: list[str]) -> int:
     """Unpack, and test or, with `--reference`, document; other `arguments` go to ansible-test (`--test compile`)."""
     os.environ["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
     unpack()
-    return documentation() if arguments == ["--reference"] else prime() or ansible_test(*arguments).returncode
+    if arguments == ["--reference"]:
+        return documentation()
+    if arguments == ["--test", "pylint"]:
+        return pylint()
+    return sanity("ansible-test", "--skip-test", "pylint", *arguments) or (0 if arguments else pylint())
 
 
 if __name__ == "__main__":

@@ -5,8 +5,8 @@ release_summary: >-
   ``docs/porting.md`` has the details.
 breaking_changes:
   - >-
-    The control node needs Python 3.15 and Ansible 15. Run ``make venv``, install the requirements in a new virtual environment,
-    or rebuild the execution environment, which is now based on Fedora 45.
+    The control node needs Python 3.14 or 3.15, and Ansible 15. Run ``make venv``, install the requirements in a new virtual
+    environment, or rebuild the execution environment, which is now based on Fedora 45.
   - >-
     λFS's metadata cache is off, because it returned deleted entries. Experiments turn it on while they measure λFS. To keep it
     for single benchmarks, set ``lambdafs_namenode_cache`` to ``true``.

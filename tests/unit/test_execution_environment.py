@@ -16,7 +16,7 @@ from tests.repository import ROOT
 BUILDER = str(Path(sys.executable).with_name("ansible-builder"))
 DEFINITION = yaml.safe_load((ROOT / "execution-environment.yml").read_text(encoding="utf-8"))
 LOCK = (ROOT / "requirements.txt").read_text(encoding="utf-8")
-PYTHON = (ROOT / ".python-version").read_text(encoding="utf-8").strip()
+PYTHON = "3.15"
 """Of the base image."""
 
 
