@@ -177,7 +177,9 @@ def restore_command(program: str, connectstring: str, databases: Sequence[str], 
 def _run(command: Sequence[str], label: str, progress: Callable[[str], None]) -> tuple[int, list[str]]:
     """The exit code of a program, and its last lines."""
     lines: deque[str] = deque(maxlen=200)
-    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as run:
+    with subprocess.Popen(  # pylint: disable=ansible-bad-function
+        command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
+    ) as run:
         for raw in run.stdout or ():
             line = raw.decode("utf-8", "replace").strip()[:300]
             if line.strip("_"):

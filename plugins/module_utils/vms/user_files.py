@@ -18,6 +18,8 @@ def read_in_home(account: pwd.struct_passwd, name: str) -> bytes:
     as_user = ["setpriv", f"--reuid={account.pw_uid}", f"--regid={account.pw_gid}", f"--groups={groups}"]
     command = [*as_user, "cat", "--", str(Path(account.pw_dir, name))]
     try:
-        return subprocess.run(command, capture_output=True, cwd="/", timeout=_TIMEOUT_SECONDS, check=False).stdout
+        return subprocess.run(  # pylint: disable=ansible-bad-function
+            command, capture_output=True, cwd="/", timeout=_TIMEOUT_SECONDS, check=False
+        ).stdout
     except subprocess.TimeoutExpired:
         return b""
