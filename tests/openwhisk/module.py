@@ -42,6 +42,7 @@ def result_of(process: subprocess.Popen[str]) -> dict[str, Any]:
     """The result of a module, once it has ended."""
     output, _ = process.communicate()
     result: dict[str, Any] = json.loads(output)
+    result.pop("_ansible_new_secrets", None)  # ansible-core takes these out of the result, and masks them
     return result
 
 
