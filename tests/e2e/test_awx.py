@@ -84,7 +84,7 @@ class Laptop:
         command = as_typed(
             "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
             " -e awx_execution_environment=registry.example/lambdafs-ee:1"
-            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'""",
+            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["52.0.113.7/32"]}}'""",
             (),
             arguments,
         )

@@ -17,4 +17,5 @@ def run_module(module: Any, **arguments: Any) -> dict[str, Any]:
     with patch_module_args(arguments), contextlib.redirect_stdout(output), pytest.raises(SystemExit):
         module.main()
     result: dict[str, Any] = json.loads(output.getvalue())
+    result.pop("_ansible_new_secrets", None)  # ansible-core takes these out of the result, and masks them
     return result
