@@ -20,7 +20,6 @@ with suppress(ImportError):  # AnsibleAWSModule reports the missing library
     from botocore.exceptions import ClientError, HTTPClientError
     from botocore.exceptions import ConnectionError as NoConnection
 
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     ansible_dict_to_tag_filter_dict,
@@ -28,7 +27,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
 )
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
 
-from ..common.aws_calls import call, code_of
+from ..common.aws_calls import call, code_of, described
 from ..common.consistency import PROPAGATION_TIMEOUT, RETRY_INTERVAL, once_known
 from ..common.polling import poll
 from .module_retries import LISTING_TIMEOUT
@@ -91,7 +90,7 @@ def _create(task: Any, ec2: Any, **request: str) -> str:
     kind, own = KINDS[name], ansible_dict_to_tag_filter_dict({key: tags[key] for key in _IDENTITY})
     without_retries = Config(**{**(task.params["aws_config"] or {}), "retries": {"total_max_attempts": 1}})
     operation = getattr(task.client("ec2", aws_config=without_retries), kind.create)
-    send = AWSErrorHandler.common_error_handler(f"call {kind.create}")(operation)
+    send = described(operation, f"call {kind.create}")
 
     def attempt() -> str | AnsibleAWSError:
         try:

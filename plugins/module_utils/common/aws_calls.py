@@ -40,10 +40,17 @@ class Call:
     update: bool = False
 
 
+def described(function: Callable[..., _T], purpose: str) -> Callable[..., _T]:
+    """Wrap a function so that an error of AWS raises AnsibleAWSError "Failed to PURPOSE"."""
+    # amazon.aws reads the description as a format string
+    literal = purpose.replace("{", "{{").replace("}", "}}")
+    wrapped: Callable[..., _T] = AWSErrorHandler.common_error_handler(literal)(function)
+    return wrapped
+
+
 def retried(function: Callable[..., _T], purpose: str) -> Callable[..., _T]:
     """Wrap a function so that it is repeated while AWS throttles it, and raises AnsibleAWSError "Failed to PURPOSE"."""
-    wrapped: Callable[..., _T] = AWSErrorHandler.common_error_handler(purpose)(AWSRetry.jittered_backoff()(function))
-    return wrapped
+    return described(AWSRetry.jittered_backoff()(function), purpose)
 
 
 def read_pages(client: Any, operation: str, arguments: Mapping[str, Any]) -> list[Item]:

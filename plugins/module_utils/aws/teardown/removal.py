@@ -13,10 +13,10 @@ from typing import Any
 with suppress(ImportError):  # AnsibleAWSModule reports the missing library
     from botocore.exceptions import ClientError
 
-from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 
+from ...common.aws_calls import described
 from ...common.polling import poll
 from ...eks.common import health_issues
 from ..deployment.kinds import KINDS_BY_NAME, Owner, Resource, Resources, belongs_to, to_resource
@@ -223,8 +223,8 @@ def settled(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[
 
 def call_with_retries(removal: Removal, kind: str, call: Call) -> Outcome:
     """Make a call, and retry while the resource is in use but about to be released."""
-    describing = AWSErrorHandler.common_error_handler(f"call {call.operation} with {dict(call.arguments)}")
-    attempt: Callable[[], Outcome] = partial(describing(try_call), removal, kind, call)
+    send = described(try_call, f"call {call.operation} with {dict(call.arguments)}")
+    attempt: Callable[[], Outcome] = partial(send, removal, kind, call)
     return poll(
         read=attempt,
         done=lambda outcome: outcome.final,
