@@ -84,11 +84,11 @@ class Laptop:
         command = as_typed(
             "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
             " -e awx_execution_environment=registry.example/lambdafs-ee:1"
-            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["52.0.113.7/32"]}}'""",
+            ' -e "{awx_settings: {lambdafs_operator_cidrs: [$AWX_ADDRESS/32]}}"',
             (),
             arguments,
         )
-        return run(command, checkout or self.checkout, self.environment | environment)
+        return run(command, checkout or self.checkout, self.environment | {"AWX_ADDRESS": "52.0.113.7"} | environment)
 
     def new_key(self) -> str:
         key = self.home / ".ssh" / "id_ed25519"
