@@ -24,6 +24,8 @@ SETTINGS = (
     '{"lambdafs_availability_zones": ["us-east-1b", "us-east-1c"]}',
     # and root volumes that are smaller than the snapshots of upstream's AMIs
     *(f"lambdafs_{tier}_root_volume_gib=64" for tier in ("zookeeper", "ndb_mgmd", "ndb_datanode")),
+    # Both releases would offer the lab's private range to EKS, which refuses it
+    '{"lambdafs_eks_endpoint_cidrs": ["0.0.0.0/0"]}',
     "lambdafs_zookeeper_count=1",
     "lambdafs_ndb_datanode_count=2",
     "lambdafs_driver_hopsfs_count=0",
