@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
@@ -27,11 +28,8 @@ def deployment_info(task: Any) -> dict[str, Any]:
     """
     kinds = task.params["kinds"] or list(KIND_NAMES)
     clients = connect(task, kinds)
-    resources, unlisted = poll_problems(
-        lambda: list_resources(clients, kinds, owner_of(task)),
-        lambda found: _unlisted(task.params["expected_ids"], found),
-        _EXPECTED_TIMEOUT,
-        interval=3,
+    resources, unlisted = await_listed(
+        lambda: list_resources(clients, kinds, owner_of(task)), task.params["expected_ids"], _EXPECTED_TIMEOUT
     )
     if unlisted:
         raise AnsibleAWSError(
@@ -45,6 +43,24 @@ def deployment_info(task: Any) -> dict[str, Any]:
     if task.params["instance_stores"] and resources.get("instances"):
         resources["instances"] = with_instance_stores(clients["ec2"], resources["instances"])
     return {"changed": False, "resources": resources, "total": sum(map(len, resources.values()))}
+
+
+def await_listed(
+    read: Callable[[], Resources], ids: list[str], timeout: float, interval: float = 3
+) -> tuple[Resources, list[str]]:
+    """Read until all IDs have been listed, or until the timeout; return the resources and the missing IDs.
+
+    EC2 may omit a resource that it has listed before, so each kind keeps its latest listing with the most of the IDs.
+    """
+    kept: Resources = {}
+
+    def read_and_keep() -> Resources:
+        for kind, found in read().items():
+            if len(_unlisted(ids, {kind: found})) <= len(_unlisted(ids, {kind: kept.get(kind, [])})):
+                kept[kind] = found
+        return kept
+
+    return poll_problems(read_and_keep, lambda found: _unlisted(ids, found), timeout, interval)
 
 
 def _user_subnets(clients: Clients, owner: Owner) -> list[Resource]:
