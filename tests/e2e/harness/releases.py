@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import subprocess
+import venv
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from lab.software import zookeeper_distribution
 from tests.e2e.harness.site import CHECKOUT, Site
+
+_BEFORE_ANSIBLE_15 = ("8a8a99d", "991f2bb")
 
 
 @dataclass(frozen=True)
@@ -50,10 +54,22 @@ def extract_release(commit: str, directory: Path) -> Path:
     return directory
 
 
+def _with_locked_packages(released: Site) -> Site:
+    """The same checkout, run by the Ansible of its own requirements.txt."""
+    programs = released.checkout / ".venv" / "bin"
+    venv.create(programs.parent, symlinks=True, with_pip=True)
+    install = [programs / "pip", "install", "--quiet", "--no-compile", "--requirement", "requirements.txt"]
+    subprocess.run(install, cwd=released.checkout, check=True)
+    environment = released.environment | {"PATH": f"{programs}{os.pathsep}{released.environment['PATH']}"}
+    return replace(released, environment=environment, ansible_playbook=str(programs / "ansible-playbook"))
+
+
 def checked_out(site: Site, commit: str, directory: Path) -> Site:
     """The same lab, used from a checkout of the release with its own inventory and chart."""
     released = site.of_checkout(extract_release(commit, directory))
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
     released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
+    if commit in _BEFORE_ANSIBLE_15:
+        released = _with_locked_packages(released)
     # Up to 0.9.0, Hadoop did not find NDB's client library where the AMIs have it
     return replace(released, settings=(*released.settings, '{"driver_vm_library_path": ["/usr/lib"]}'))
