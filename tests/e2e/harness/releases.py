@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import subprocess
+import sysconfig
 import venv
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -12,7 +13,9 @@ from pathlib import Path
 from lab.software import zookeeper_distribution
 from tests.e2e.harness.site import CHECKOUT, Site
 
-_BEFORE_ANSIBLE_15 = ("8a8a99d", "991f2bb")
+_NEED_ANSIBLE_12 = ("8a8a99d", "991f2bb")
+"""The releases from before Ansible 15. The first one's inventory cannot read the tags with a newer amazon.aws."""
+_ANSIBLE_12 = ("ansible==12.3.0", "ansible-core==2.19.14")
 
 
 @dataclass(frozen=True)
@@ -54,12 +57,13 @@ def extract_release(commit: str, directory: Path) -> Path:
     return directory
 
 
-def _with_locked_packages(released: Site) -> Site:
-    """The same checkout, run by the Ansible of its own requirements.txt."""
+def _with_ansible_12(released: Site) -> Site:
+    """The same checkout, run by Ansible 12 with today's other packages."""
     programs = released.checkout / ".venv" / "bin"
     venv.create(programs.parent, symlinks=True, with_pip=True)
-    install = [programs / "pip", "install", "--quiet", "--no-compile", "--requirement", "requirements.txt"]
-    subprocess.run(install, cwd=released.checkout, check=True)
+    subprocess.run([programs / "pip", "install", "--quiet", "--no-compile", "--no-deps", *_ANSIBLE_12], check=True)
+    packages = Path(sysconfig.get_path("purelib", vars={"base": str(programs.parent)}))
+    (packages / "today.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
     environment = released.environment | {"PATH": f"{programs}{os.pathsep}{released.environment['PATH']}"}
     return replace(released, environment=environment, ansible_playbook=str(programs / "ansible-playbook"))
 
@@ -69,7 +73,7 @@ def checked_out(site: Site, commit: str, directory: Path) -> Site:
     released = site.of_checkout(extract_release(commit, directory))
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
     released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
-    if commit in _BEFORE_ANSIBLE_15:
-        released = _with_locked_packages(released)
+    if commit in _NEED_ANSIBLE_12:
+        released = _with_ansible_12(released)
     # Up to 0.9.0, Hadoop did not find NDB's client library where the AMIs have it
     return replace(released, settings=(*released.settings, '{"driver_vm_library_path": ["/usr/lib"]}'))
