@@ -150,7 +150,8 @@ def test_a_run_that_falls_back_waits_for_spot_capacity_and_then_launches_on_dema
     falls_back = ('{"_aws_scaling_falls_back": true}', "aws_scaling_timeout=45", "lambdafs_client_count=1")
     with fault(client, faults.SPOT_SHORTAGES, *(f"{SCARCE}:{zone}" for zone in ZONES)):
         result = run(*spot, *falls_back, **PROVISION).succeeded()
-    assert SCARCE in result.of_task(Task("Warn that the missing VMs are On-Demand Instances"))
+    warning = result.of_task(Task("Warn that the missing VMs are On-Demand Instances"))
+    assert f"{CLUSTER}-lambda_fs_clients_ags: There is no Spot capacity" in " ".join(warning.split())
     assert markets(account) == ["on-demand"]
     run(*spot, "lambdafs_client_count=2", **PROVISION).succeeded()
     assert sorted(markets(account)) == ["on-demand", "spot"]
