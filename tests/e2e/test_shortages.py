@@ -156,7 +156,8 @@ def test_a_run_that_falls_back_waits_for_spot_capacity_and_then_launches_on_dema
     run(*spot, "lambdafs_client_count=2", **PROVISION).succeeded()
     assert sorted(markets(account)) == ["on-demand", "spot"]
     groups = client("autoscaling").describe_auto_scaling_groups()["AutoScalingGroups"]
-    assert {tuple(one["ProcessName"] for one in group["SuspendedProcesses"]) for group in groups} == {("AZRebalance",)}
+    own = [group for group in groups if group["AutoScalingGroupName"].startswith(f"{CLUSTER}-")]
+    assert {tuple(one["ProcessName"] for one in group["SuspendedProcesses"]) for group in own} == {("AZRebalance",)}
 
 
 def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, account):
