@@ -30,7 +30,8 @@ SIZING = (*ONLY_ZOOKEEPER, "lambdafs_size=trial", "lambdafs_zookeeper_count=1", 
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """Only the first run is given the sizing."""
     with running_site("drift", tmp_path_factory.mktemp("drift"), "lambdafs_nat_gateway=false") as running:
-        provision(running, *SIZING).succeeded()
+        # Two zones, like every deployment that is older than the sizing tags
+        provision(running, *SIZING, "lambdafs_single_zone=false").succeeded()
         yield running
 
 

@@ -193,6 +193,7 @@ def test_a_node_group_whose_instances_ec2_refuses_is_not_awaited(run, policies, 
 
 def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, policies, deadline, client, account):
     settings = (IN_ZONES, SHORT_DRAIN, f"lambdafs_eks_invoker_instance_type={SCARCE}", "lambdafs_eks_invoker_count=2")
+    settings += ("lambdafs_single_zone=false",)  # one of the two invokers is launched in the zone without capacity
     eks, named = client("eks"), {"clusterName": EKS_CLUSTER, "nodegroupName": "invoker-nodes"}
 
     def create_groups():
