@@ -70,6 +70,7 @@ minor_changes:
   - hadoop_config - add the option ``temporary_properties``.
   - whisk_deployments, whisk_deployments_info - add the option ``key``.
 bugfixes:
+  - With amazon.aws 12, ``teardown.yml`` no longer fails when it looks for the instances that use a role.
   - No acknowledged write is lost when all data nodes stop without a management server, as during its replacement.
   - The queue no longer runs a request whose client has left.
   - >-
