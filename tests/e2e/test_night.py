@@ -9,6 +9,7 @@ import json
 import os
 import re
 import shutil
+import sys
 import tempfile
 import threading
 from contextlib import suppress
@@ -169,7 +170,7 @@ def test_after_a_teardown_another_user_draws_the_same_tables_from_a_copy(site):
     with tempfile.TemporaryDirectory() as directory:
         home = Path(directory)
         copy_checkout(home / "checkout")
-        packaging.run(home, program("uv"), "venv", "--seed", "--python", "/usr/bin/python3", "venv")
+        packaging.run(home, program("uv"), "venv", "--seed", "--python", str(Path(sys.executable).resolve()), "venv")
         packaging.run(home, "venv/bin/pip", "install", "--no-compile", "ansible", "matplotlib", "scipy")
         shutil.chown(home, ACCOUNT.pw_uid)
         reader = Operator(home, home / "venv/bin/python", {"HOME": directory, "PATH": os.defpath})
