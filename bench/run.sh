@@ -10,6 +10,8 @@ export BASE=${BASE:-}
 quick='' settings=''
 # The permission check of 0.2.0 fails against the IAM policy simulator
 [[ $BASE != 53cfbba* ]] || settings='-e preflight_check_rights=false'
+# Up to 0.9.0, Hadoop did not find NDB's client library where the AMIs have it
+[ -z "$BASE" ] || settings+=" -e '{driver_vm_library_path: [/usr/lib]}'"
 if [ "${1:-}" = --quick ]; then
   quick=1 settings+=' -e lambdafs_size=trial'
   shift
