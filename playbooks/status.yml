@@ -39,11 +39,14 @@
         msg: "{{ _ssh_access_host_keys.msg }}"
       run_once: true
       when: _ssh_access_host_keys.msg is defined
+    - name: End the play if the deployment is on AWS
+      ansible.builtin.meta: end_play
+      when: __lambdafs_on_aws
     - name: Query the firewall of your own machines
       ansible.builtin.include_role:
         name: lambdafs.cluster.own_hosts
         tasks_from: firewall_verify.yml
-      when: not __lambdafs_on_aws and lambdafs_firewall | bool
+      when: lambdafs_firewall | bool
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: plays/unfinished.yml
