@@ -1,4 +1,21 @@
 ---
+- name: Inspect the cluster
+  ansible.builtin.import_tasks: inspect_cluster.yml
+
+- name: Check that a forgotten setting does not add a load balancer
+  ansible.builtin.assert:
+    that: __eks_openwhisk_cluster.services | default([]) | selectattr('spec.type', 'eq', 'NodePort') | length == 0
+    fail_msg: >-
+      Found OpenWhisk with eks_openwhisk_ingress_type NodePort, expected this run to set it, since the default LoadBalancer
+      would replace that: pass the deployment's settings file, or set the wanted value.
+    quiet: true
+  when: eks_openwhisk_ingress_type == 'LoadBalancer' and 'eks_openwhisk_ingress_type' not in hostvars[inventory_hostname]
+
+- name: Check that the queue may drop its surplus NameNode deployments
+  ansible.builtin.import_tasks: check_surplus.yml
+  vars:
+    __eks_openwhisk_present: "{{ __eks_openwhisk_cluster.queue.limits | default({}) | list }}"
+
 - name: Record the Kubernetes cluster
   lambdafs.cluster._vm_files:
     files:
@@ -22,23 +39,6 @@
 
 - name: Create the TLS certificate
   ansible.builtin.import_tasks: certificate.yml
-
-- name: Inspect the cluster
-  ansible.builtin.import_tasks: inspect_cluster.yml
-
-- name: Check that a forgotten setting does not add a load balancer
-  ansible.builtin.assert:
-    that: __eks_openwhisk_cluster.services | default([]) | selectattr('spec.type', 'eq', 'NodePort') | length == 0
-    fail_msg: >-
-      Found OpenWhisk with eks_openwhisk_ingress_type NodePort, expected this run to set it, since the default LoadBalancer
-      would replace that: pass the deployment's settings file, or set the wanted value.
-    quiet: true
-  when: eks_openwhisk_ingress_type == 'LoadBalancer' and 'eks_openwhisk_ingress_type' not in hostvars[inventory_hostname]
-
-- name: Check that the queue may drop its surplus NameNode deployments
-  ansible.builtin.import_tasks: check_surplus.yml
-  vars:
-    __eks_openwhisk_present: "{{ __eks_openwhisk_cluster.queue.limits | default({}) | list }}"
 
 - name: Report changed limits on the NameNodes
   ansible.builtin.debug:
