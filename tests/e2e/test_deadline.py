@@ -21,7 +21,12 @@ from tests.e2e.services.writers import Writers
 
 pytestmark = pytest.mark.e2e
 
-INVOKERS = ("lambdafs_eks_invoker_instance_type=r5.4xlarge", "lambdafs_eks_invoker_count=2")
+# One invoker in each of two zones
+INVOKERS = (
+    "lambdafs_eks_invoker_instance_type=r5.4xlarge",
+    "lambdafs_eks_invoker_count=2",
+    "lambdafs_single_zone=false",
+)
 
 
 @pytest.fixture(scope="module")
