@@ -166,7 +166,9 @@ def test_the_deadline_then_stops_the_deployment(site):
 
 
 def test_after_a_teardown_another_user_draws_the_same_tables_from_a_copy(site):
-    site.play("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs").succeeded()
+    teardown = ("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs")
+    confirmation = site.play(*teardown).rejected(DRIVER).data_loss_confirmation  # the deadline has stopped the VMs
+    site.play(*teardown, "-e", confirmation).succeeded()
     with tempfile.TemporaryDirectory() as directory:
         home = Path(directory)
         copy_checkout(home / "checkout")

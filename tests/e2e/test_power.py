@@ -274,7 +274,7 @@ def test_a_broken_deployment_is_stopped_and_then_torn_down(site: Site) -> None:
     tags = [tag for one in left["Reservations"] for instance in one["Instances"] for tag in instance["Tags"]]
     assert {tag["Value"] for tag in tags if tag["Key"] == "Component"} == {"NDB_MGM_VM", "NDB_DataNodeVM"}
     teardown = ("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs eks_openwhisk_timeout=60")
-    stopped = re.findall(r"confirm_data_loss=[\w,-]+", site.play(*teardown).failed(DRIVER).errors)
-    removed = site.play(*teardown, "-e", stopped[0]).succeeded()
+    confirmation = site.play(*teardown).failed(DRIVER).data_loss_confirmation
+    removed = site.play(*teardown, "-e", confirmation).succeeded()
     assert removed.of_task(Task("Report why OpenWhisk could not be removed through Kubernetes")) == ""
     assert site.client("ec2").describe_volumes()["Volumes"] == []

@@ -76,6 +76,11 @@ class Result:
         """What follows the recap."""
         return RECAP.sub("", self.output.partition("PLAY RECAP")[2])
 
+    @property
+    def data_loss_confirmation(self) -> str:
+        """The setting that a rejected teardown asks for."""
+        return str(re.findall(r"confirm_data_loss=[\w,-]+", self.errors)[0])
+
     def of_task(self, task: Task) -> str:
         """The output of each run of a task, with its header; empty if it never started."""
         parts = re.split(r"^(?=TASK \[|PLAY )", self.output, flags=re.MULTILINE)
