@@ -100,9 +100,10 @@ def test_an_existing_configuration_of_the_basic_test_gets_the_drivers_properties
     own = "<configuration><property><name>own</name><value>kept</value></property></configuration>"
     on_driver(site, f"sudo rm {DEFAULT_CONFIGURATION} && echo '{own}' | sudo tee {DEFAULT_CONFIGURATION}")
     assert "[SUCCESS]" in site.play("site.yml", "--tags", "driver").succeeded().output
-    written = hadoop_properties(on_driver(site, f"cat {DEFAULT_CONFIGURATION}"))
+    written = hadoop_properties(on_driver(site, f"sudo cat {DEFAULT_CONFIGURATION}"))
     endpoint = "serverless.endpoint"
     assert (written["own"], written[endpoint]) == ("kept", driver_properties(site)[endpoint])
+    assert on_driver(site, f"stat -c %A {DEFAULT_CONFIGURATION}").strip().endswith("---"), "others can read the key"
 
 
 @pytest.mark.parametrize(
