@@ -110,6 +110,7 @@ from ..module_utils.openwhisk.role_checks import (
 from ..module_utils.openwhisk.values import openwhisk_values
 from ..module_utils.own_hosts.connections import firewall_problems
 from ..module_utils.own_hosts.firewall_plan import node_sources
+from ..module_utils.own_hosts.inventory import tiers_by_host
 from ..module_utils.own_recovery.plan import own_recovery_plan
 from ..module_utils.own_teardown.plan import own_teardown_plan
 from ..module_utils.scaling.plan import scaling_plan, scaling_stop
@@ -319,6 +320,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     teardown_hosts,
     teardown_plan,
     tier_plan,
+    tiers_by_host,
     unfinished_plan,
     unsafe_writers,
     upgrade_plan,

@@ -35,7 +35,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: The template, unevaluated.
+  description: The template, unevaluated. For a host without C(ansible_connection), the default connection plugin.
   type: list
   elements: str
 """
@@ -46,6 +46,8 @@ from typing import Any
 from ansible.plugins.lookup import LookupBase
 from ansible.template import trust_as_template
 
+from ..plugin_utils.connection_variables import default_connection
+
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types
     """Returns templates, so that no password is evaluated or stored, and a value follows a refreshed inventory."""
@@ -53,7 +55,10 @@ class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no type
     def run(self, terms: list[str], variables: Any = None, **options: Any) -> list[str]:
         """Return the template."""
         host, name = terms
+        template = variables["hostvars"].raw_get(host).get(name)
+        if not template:
+            return [default_connection()]
         if "copy" not in options:
-            return [variables["hostvars"].raw_get(host)[name]]
+            return [template]
         arguments = f"{json.dumps(host, ensure_ascii=False)}, '{options['copy']}'"
         return [trust_as_template(f"{{{{ query('lambdafs.cluster._bound_value', {arguments})[0] | default(omit) }}}}")]

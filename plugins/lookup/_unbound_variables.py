@@ -12,13 +12,18 @@ description:
   - Use it in C(loop). For other keywords and for arguments, Ansible adds the current connection to the variables.
 author:
   - lambdafs.cluster developers (@lambdafs)
+options:
+  _terms:
+    description: The hosts to which tasks are delegated, besides the control node. Other names are skipped.
+    type: list
+    elements: str
 """
 
 EXAMPLES = r"""
 - name: Print the problems
   ansible.builtin.debug:
     msg: "{{ item.problem }}"
-  loop: "{{ query('lambdafs.cluster._unbound_variables') }}"
+  loop: "{{ query('lambdafs.cluster._unbound_variables', *groups['zookeeper']) }}"
 """
 
 RETURN = r"""
@@ -31,20 +36,25 @@ _raw:
 from dataclasses import asdict
 from typing import Any
 
-from ansible import constants, context
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils.connection_variables import unbound_variables
+from ..module_utils.settings.text import as_list
+from ..plugin_utils.connection_variables import default_connection, unbound_connections, unbound_variables
 
 
 class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types
-    """Check the control node and every host of the inventory, whatever the play and the limit are."""
+    """Check the control node and the hosts, whatever the play and the limit are."""
 
     def run(self, terms: list[str], variables: Any = None, **options: Any) -> list[dict[str, Any]]:
         """Return the variables, and evaluate none of them."""
         hostvars = variables["hostvars"]
         hosts = {host: hostvars.raw_get(host) for host in ("localhost", *hostvars)}
+        used = {host: hosts[host] for term in terms for host in as_list(str(term)) if host in hosts}
         own = hostvars.raw_get(variables["inventory_hostname"])
         of_play = {name: value for name, value in variables.items() if (name, value) not in own.items()}
-        connection = context.CLIARGS.get("connection", constants.DEFAULT_TRANSPORT)
-        return [asdict(one) | {"problem": one.problem} for one in unbound_variables(hosts, of_play, connection)]
+        connection = default_connection()
+        unbound = [
+            *unbound_connections(used, of_play, connection),
+            *unbound_variables(hosts, {"localhost", *used}, of_play, connection),
+        ]
+        return [asdict(one) | {"problem": one.problem} for one in unbound]

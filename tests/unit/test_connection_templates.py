@@ -1,4 +1,4 @@
-"""A delegated task reaches the host that it names, whichever connection variable is a template.
+"""A delegated task reaches the host that it names, whichever connection variable is a template or differs.
 
 Ansible's own ssh and sudo plugins run programs that record how they were called, and then run the module here.
 """
@@ -6,6 +6,7 @@ Ansible's own ssh and sudo plugins run programs that record how they were called
 from __future__ import annotations
 
 import json
+import re
 import sys
 from pathlib import Path
 from typing import Any
@@ -65,10 +66,10 @@ def write_hosts(directory: Path) -> Path:
                     "ansible_become_password": "secret-{{ ports[inventory_hostname] }}",
                 }
             },
-            "zookeeper": {"hosts": {host: {"home": str(directory / host)} for host in HOSTS}},
+            "ndb_mgmd": {"hosts": {host: {"home": str(directory / host)} for host in HOSTS}},
+            "web": {"hosts": {"web": {"ansible_user": "{{ inventory_hostname }}-admin"}}},
         },
-        "group_vars/zookeeper.yml": {
-            "ansible_connection": "ssh",
+        "group_vars/ndb_mgmd.yml": {
             "ansible_ssh_executable": f"{directory}/{{{{ inventory_hostname }}}}/ssh",
             "ansible_user": "user-{{ lookup('ansible.builtin.vars', 'inventory_hostname') }}",
             "ansible_private_key_file": f"/{{{{ lookup('file', '{directory}/' ~ inventory_hostname ~ '/key_name') }}}}",
@@ -83,6 +84,11 @@ def write_hosts(directory: Path) -> Path:
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(yaml.safe_dump(content), encoding="utf-8")
     return directory / "hosts.yml"
+
+
+def set_host_variables(directory: Path, host: str, **variables: str) -> None:
+    (directory / "host_vars").mkdir(exist_ok=True)
+    (directory / "host_vars" / f"{host}.yml").write_text(yaml.safe_dump(variables), encoding="utf-8")
 
 
 def run(directory: Path, plays: list[dict[str, Any]], *arguments: str, **environment: str) -> tuple[int, str]:
@@ -142,7 +148,7 @@ def test_a_delegated_task_uses_the_variables_of_its_delegate(tmp_path: Path, cal
 @pytest.mark.parametrize(("name", "place"), [("ansible_user", "extra"), ("ansible_host", "play")])
 def test_a_template_that_cannot_be_bound_stops_every_host(tmp_path: Path, name: str, place: str) -> None:
     given = {name: "{{ inventory_hostname }}"}
-    caller = CALLERS["role"][0] | {"hosts": "zookeeper", "vars": given if place == "play" else {}}
+    caller = CALLERS["role"][0] | {"hosts": "ndb_mgmd", "vars": given if place == "play" else {}}
     arguments = ["-e", json.dumps(given)] if place == "extra" else []
     code, output = run(tmp_path, [caller, delegating_play(tmp_path, "b")], *arguments)
     assert (code, f"{name} of " in output) == (2, True), output
@@ -154,3 +160,40 @@ def test_an_undefined_value_of_a_delegate_is_not_replaced_with_a_default(tmp_pat
     code, output = run(tmp_path, plays, "--limit=localhost,b", "-e", json.dumps({"ports": {"b": 2203}}))
     assert (code, "'a.one'" in output) == (2, True), output
     assert [path.parent.name for path in tmp_path.glob("*/from-*")] == ["b"]
+
+
+@pytest.mark.parametrize("caller", CALLERS)
+def test_a_loop_does_not_carry_a_local_connection_to_the_next_hosts(tmp_path: Path, caller: str) -> None:
+    set_host_variables(tmp_path, "a.one", ansible_connection="local")
+    on_the_control_node = delegating_play(tmp_path, "localhost") | {"connection": "local"}
+    on_the_control_node["tasks"][0]["connection"] = "ssh"
+    code, output = run(tmp_path, [*CALLERS[caller], on_the_control_node, delegating_play(tmp_path, "b")])
+    assert code == 0, output
+    for origin in ("localhost", "b"):
+        ports = {
+            host: re.findall(r"Port=(\d+)", (tmp_path / host / f"from-{origin}").read_text("utf-8")) for host in HOSTS
+        }
+        assert ports == {"a.one": [], "a.two": ["2202"], "b": ["2203"]}, origin
+
+
+@pytest.mark.parametrize("caller", CALLERS)
+def test_a_later_play_keeps_its_login_for_an_unrelated_host(tmp_path: Path, caller: str) -> None:
+    set_host_variables(tmp_path, "web", ansible_ssh_executable=f"{tmp_path}/b/ssh", ansible_port="22")
+    later = {
+        "hosts": "web",
+        "gather_facts": False,
+        "vars": {"ansible_user": "deploy", "ansible_become_password": ""},
+        "tasks": [{"ansible.builtin.raw": f'echo "$LOGIN" > {tmp_path}/login'}],
+    }
+    code, output = run(tmp_path, [*CALLERS[caller], later], "--limit=localhost,b,web")
+    assert code == 0, output
+    assert 'User="deploy"' in (tmp_path / "login").read_text("utf-8").split()
+
+
+@pytest.mark.parametrize("caller", CALLERS)
+def test_an_unrelated_host_is_not_rejected(tmp_path: Path, caller: str) -> None:
+    """The extra variable cannot be bound, and depends on the host's name only for that host."""
+    set_host_variables(tmp_path, "web", timeout="{{ inventory_hostname | length }}")
+    given = {"ansible_timeout": "{{ timeout | default(10) }}"}
+    code, output = run(tmp_path, CALLERS[caller], "--limit=localhost,b", "-e", json.dumps(given))
+    assert code == 0, output

@@ -99,7 +99,8 @@ def test_every_public_role_binds_the_connection_variables():
     roles = re.findall(r"^\| \[(\w+)\]", table, re.MULTILINE)
     assert "zookeeper" in roles
     for role in roles:
-        assert {"role": "lambdafs.cluster.delegation"} in load(ROOT / "roles" / role / "meta/main.yml")["dependencies"]
+        dependencies = {one["role"]: one for one in load(ROOT / "roles" / role / "meta/main.yml")["dependencies"]}
+        assert role.startswith(dependencies["lambdafs.cluster.delegation"]["vars"]["_delegation_caller"])
 
 
 def test_no_task_depends_on_a_connection_variable_that_a_bound_one_would_override():

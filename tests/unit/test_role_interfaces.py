@@ -53,6 +53,7 @@ def usages(root: Path) -> dict[str, Usage]:
     files = [(PLAYBOOKS, path) for top in ("playbooks", "molecule", "examples") for path in (root / top).rglob("*.yml")]
     for kind in ("defaults", "vars", "tasks", "handlers", "templates"):
         files += [(path.parents[1].name, path) for path in root.glob(f"roles/*/{kind}/*") if not path.is_symlink()]
+    files += [(path.parents[1].name, path) for path in root.glob("roles/*/meta/main.yml")]
     found: dict[str, Usage] = defaultdict(Usage)
     for user, path in files:
         content = path.read_text(encoding="utf-8") if path.parent.name == "templates" else load(path)

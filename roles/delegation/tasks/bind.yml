@@ -3,7 +3,7 @@
 - name: Find the connection variables that depend on the host
   ansible.builtin.set_fact:
     __delegation_unbound: "{{ __delegation_found }}"
-  loop: "{{ [query('lambdafs.cluster._unbound_variables')] }}"
+  loop: "{{ [query('lambdafs.cluster._unbound_variables', *__delegation_used)] }}"
   loop_control:
     loop_var: __delegation_found
     label: "{{ __delegation_found | map(attribute='name') | unique }}"
@@ -45,7 +45,8 @@
   ansible.builtin.fail:
     msg: "{{ __delegation_variable.problem }}"
   loop: >-
-    {{ query('lambdafs.cluster._unbound_variables') | unique(attribute='name') if __delegation_unbound | default([]) else [] }}
+    {{ query('lambdafs.cluster._unbound_variables', *__delegation_used) | unique(attribute='name')
+       if __delegation_unbound | default([]) else [] }}
   loop_control:
     loop_var: __delegation_variable
     label: "{{ __delegation_variable.name }}"

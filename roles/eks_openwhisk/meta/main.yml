@@ -7,3 +7,5 @@ galaxy_info:
 dependencies:
   - role: lambdafs.cluster.values
   - role: lambdafs.cluster.delegation
+    vars:
+      _delegation_caller: eks_openwhisk

@@ -12,3 +12,5 @@ galaxy_info:
 dependencies:
   - role: lambdafs.cluster.ndb_values
   - role: lambdafs.cluster.delegation
+    vars:
+      _delegation_caller: ndb

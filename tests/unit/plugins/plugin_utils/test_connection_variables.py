@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible.template import trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import unbound_variables
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import unbound_connections, unbound_variables
 
 from tests.repository import ROOT
 
@@ -20,10 +20,9 @@ def found(inventory: dict[str, Any], play: dict[str, Any] | None = None, connect
     """The unbound variables of a server, and whether each can be bound."""
     hosts = {
         "localhost": {"same": 1},
-        "a": trusted({"same": 1, "own": "a", "group_names": ["zookeeper"]} | inventory),
+        "a": trusted({"same": 1, "own": "a"} | inventory),
     }
-    unbound = unbound_variables(hosts, trusted(play or {}), connection)
-    return {one.name: one.can_bind for one in unbound if one.host == "a"}
+    return {one.name: one.can_bind for one in unbound_variables(hosts, {"a"}, trusted(play or {}), connection)}
 
 
 @pytest.mark.parametrize(
@@ -60,7 +59,27 @@ def test_no_fact_overrides_a_variable_of_the_play_or_of_a_task() -> None:
     assert found({}, {"ansible_user": template}) == {"ansible_user": False}
     assert found({"ansible_user": "{{ login }}"}, {"login": template}) == {"ansible_user": True}
     assert found({"ansible_become_user": template, "ansible_ssh_retries": template}) == {"ansible_become_user": False}
-    assert found({"ansible_become_user": template, "group_names": ["web"]}) == {}
+
+
+def test_only_delegates_are_checked() -> None:
+    hosts = dict.fromkeys(("localhost", "a", "web"), trusted({"ansible_become_user": "{{ inventory_hostname }}"}))
+    assert [one.host for one in unbound_variables(hosts, {"localhost", "a"}, {}, "ssh")] == ["a"]
+
+
+@pytest.mark.parametrize(
+    ("plugins", "of_play", "expected"),
+    [
+        ({"a": None, "b": "local", "c": "ssh", "d": None}, {}, ["a", "d"]),
+        ({"a": None, "b": "{{ plugin }}"}, {}, ["a"]),
+        ({"a": None, "localhost": "local"}, {}, ["a"]),
+        ({"localhost": None, "b": "local"}, {}, []),
+        ({"a": None, "b": "ansible.builtin.ssh"}, {}, []),
+        ({"a": None, "b": "local"}, {"ansible_connection": "podman"}, []),
+    ],
+)
+def test_the_default_connection_is_bound_only_beside_another_one(plugins, of_play, expected) -> None:
+    hosts = {host: {"ansible_connection": plugin} if plugin else {} for host, plugin in plugins.items()}
+    assert [one.host for one in unbound_connections(hosts, of_play, "ssh")] == expected
 
 
 def test_the_inventory_for_aws_needs_no_binding() -> None:
