@@ -71,7 +71,7 @@ plan:
       type: str
       sample: machines
     action:
-      description: The action taken on the resource.
+      description: The action taken on the resource. It is C(keep) for those in RV(kept).
       type: str
       sample: terminate
     kind:

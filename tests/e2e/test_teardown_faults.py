@@ -231,6 +231,9 @@ def test_a_role_stays_whole_for_a_foreign_instance_and_the_plan_says_so(cloud, p
     assert cloud.iam.list_role_policies(RoleName="ec2")["PolicyNames"] == ["read"]
     assert (list(left), instance in left["iam_roles"]) == (["iam_roles"], True)
     assert [(one["id"], instance in one["text"]) for one in plan["kept"]] == [(role, True)]
+    assert (profile in plan["kept"][0]["text"], profile in left["iam_roles"]) == (True, True)
+    assert [one["action"] for one in plan["plan"] if one["id"] == role] == ["keep"]
+    assert {"name": "identities", "text": "keep 1 IAM role"} in plan["stages"]
 
 
 def test_a_role_stays_in_a_foreign_profile_whose_instances_may_be_in_another_region(cloud):

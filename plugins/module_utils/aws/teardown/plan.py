@@ -57,17 +57,24 @@ class Step:
     kind: its kind, a key of KINDS_BY_NAME.
     resource: the resource as the listing returns it.
     goes_with: identifier of our resource that it is deleted with, or empty.
+    is_kept: whether it stays because somebody else uses it.
     """
 
     stage: str
     kind: str
     resource: Resource
     goes_with: str
+    is_kept: bool = False
 
     @property
     def action(self) -> str:
         """What is done to the resource, as a verb."""
-        return f"goes with {self.goes_with}" if self.goes_with else VERBS.get(self.kind, "delete")
+        return f"goes with {self.goes_with}" if self.goes_with else self.verb
+
+    @property
+    def verb(self) -> str:
+        """The same, whether or not it is deleted with another resource."""
+        return "keep" if self.is_kept else VERBS.get(self.kind, "delete")
 
     def as_dict(self) -> dict[str, str]:
         """Return the step as a module returns it."""
@@ -138,19 +145,19 @@ def plan_removal(resources: Resources, stages: Iterable[str] = tuple(STAGES)) ->
 
 def summarize(steps: Iterable[Step]) -> list[dict[str, str]]:
     """Return one entry per stage, in order, with its name and a summary of its deletions."""
-    counts: dict[str, Counter[str]] = {}
+    counts: dict[str, Counter[tuple[str, str]]] = {}
     for step in steps:
-        counts.setdefault(step.stage, Counter())[step.kind] += 1
+        counts.setdefault(step.stage, Counter())[step.verb, step.kind] += 1
     return [
-        {"name": stage, "text": ", ".join(count_text(kind, number) for kind, number in counter.items())}
+        {"name": stage, "text": ", ".join(count_text(*key, number) for key, number in counter.items())}
         for stage, counter in counts.items()
     ]
 
 
-def count_text(kind: str, number: int) -> str:
+def count_text(verb: str, kind: str, number: int) -> str:
     """Describe the action on a number of resources of a kind."""
     row = KINDS_BY_NAME[kind]
-    return f"{VERBS.get(kind, 'delete')} {number} {row.label if number == 1 else row.plural}"
+    return f"{verb} {number} {row.label if number == 1 else row.plural}"
 
 
 def lines_of(resources: Iterable[tuple[str, Resource]]) -> str:

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
@@ -34,7 +34,7 @@ from .endpoints import deletion_advice, endpoints_of, release_advice
 from .holders import QUERIES, Holder, attached_instance, filter_value, holds
 from .order import NEEDED_BY, dependents
 from .plan import STAGES, Step, describe, lines_of, plan_removal, summarize, untagged_addresses
-from .users import IDENTITY_KINDS, alive, foreign_users, has_live_service, users
+from .users import IDENTITY_KINDS, alive, foreign_users, has_live_service, profile_names, users
 
 BUSY_CODES = frozenset(
     {
@@ -165,9 +165,13 @@ def _needed(removal: Removal, steps: Sequence[Step]) -> list[Leftover]:
 
 
 def _kept_for(owner: Owner, step: Step, holders: Sequence[Holder]) -> str:
-    more = f" and {len(holders) - 1} more" if len(holders) > 1 else ""
+    """Name the first holder, and every instance profile through which a role is used."""
+    others = [one for one in holders if one.kind != "instance_profiles"]
+    more = f" and {len(others) - 1} more" if len(others) > 1 else ""
+    names = [f"{describe(one.kind, one.resource)}{more}" for one in others[:1]]
+    names += [f"instance profile {name}" for name in profile_names(holders) if step.kind == "iam_roles"]
     advice = deletion_advice(step.kind, step.resource["id"], owner.region)
-    return "; ".join([f"kept for {describe(holders[0].kind, holders[0].resource)}{more}", *advice])
+    return "; ".join([f"kept for {', '.join(names)}", *advice])
 
 
 def _kept_for_others(clients: Clients, owner: Owner, steps: Iterable[Step]) -> list[Leftover]:
@@ -351,15 +355,16 @@ def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
     clients = connect(module, KINDS_BY_NAME)
     before = list_resources(clients, {*(kind for stage in stages for kind in STAGES[stage]), "vpcs"}, owner)
     steps = plan_removal(before, stages)
+    kept = _kept_for_others(clients, owner, steps) if module.check_mode else []
+    steps = [replace(step, is_kept=any(one.resource is step.resource for one in kept)) for step in steps]
     result: dict[str, Any] = {
-        "changed": any(not step.goes_with for step in steps),
+        "changed": any(not (step.goes_with or step.is_kept) for step in steps),
         "plan": [step.as_dict() for step in steps],
         "stages": summarize(steps),
         "untagged_addresses": untagged_addresses(before),
         "diff": {"before": lines_of((step.kind, step.resource) for step in steps), "after": ""},
     }
     if module.check_mode:
-        kept = _kept_for_others(clients, owner, steps)
         result["untagged_load_balancers"] = unproven_load_balancers(clients, owner, before.get("security_groups", []))
         result["kept"] = [item.as_dict() for item in kept]
         result["diff"]["after"] = lines_of((item.kind, item.resource) for item in kept)

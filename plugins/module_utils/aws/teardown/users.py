@@ -81,6 +81,13 @@ def _profile_users(clients: Clients, owner: Owner, profiles: Sequence[str]) -> l
     return found
 
 
+def profile_names(holders: Sequence[Holder]) -> list[str]:
+    """Return the instance profiles among the holders, and those of the instances among them."""
+    arns = [one.resource["id"] for one in holders if one.kind == "instance_profiles"]
+    arns += [one.resource.get("iam_instance_profile", {}).get("arn") for one in holders if one.kind == "instances"]
+    return sorted({arn.rpartition("/")[2] for arn in arns if arn})
+
+
 def has_live_service(clients: Clients, owner: Owner, interface: Resource) -> bool:
     """Whether a network interface belongs to a NAT gateway or a Classic Load Balancer that still exists."""
     description = interface.get("description", "")
