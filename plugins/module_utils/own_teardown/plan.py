@@ -14,7 +14,7 @@ from ..own_hosts.obstacles import owner_problems
 from ..own_hosts.record import HOSTS_FILE
 
 _ON_EVERY_HOST = "other packages that site.yml has installed, system users such as mysql and zookeeper, and ~/.ansible"
-_RESULTS = ("backup_passphrase", "benchmarks", "experiments", "monitoring", "support")
+_RESULTS = ("backup_location", "backup_passphrase", "benchmarks", "experiments", "monitoring", "support")
 
 
 def own_teardown_plan(

@@ -13,8 +13,9 @@ from dataclasses import dataclass, field
 
 IDENTITY_FILE = "deployment.json"
 """Name of the file that records which deployment the directory belongs to."""
-# Files that each control node regenerates from AWS, and its local results
+# Files that each control node regenerates from AWS, its local results, and where it keeps its backups
 DERIVED = (
+    "backup_location",
     "benchmarks",
     IDENTITY_FILE,
     "eks_token",
