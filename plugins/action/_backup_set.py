@@ -11,9 +11,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 
 from ..module_utils.backup.catalog import read_catalog
-from ..module_utils.backup.retention import with_predecessors
+from ..module_utils.backup.retention import last_keep, unknown_keep_warnings, with_predecessors
 from ..module_utils.backup.s3 import S3Store
 from ..module_utils.backup.secrets import require_secrets
 from ..module_utils.backup.store import BackupError, Store
@@ -31,7 +32,7 @@ _SPEC = STORE_SPEC | {
     "ndb": {"type": "dict", "default": {}},
     "parts": {"type": "list", "elements": "dict", "default": []},
     "accepts_collapse": {"type": "bool", "default": False},
-    "keep": {"type": "int", "default": 0},
+    "keep": {"type": "str", "default": ""},
     "keep_days": {"type": "int", "default": 0},
 }
 
@@ -52,8 +53,12 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
 
     def _perform(self, given: Mapping[str, Any], store: Store) -> dict[str, Any]:
         state, cluster, is_dry = given["state"], given["store"]["cluster"], self._task.check_mode
-        if min(given["keep"], given["keep_days"]) < 0:
-            raise BackupError("backup_keep or backup_keep_days is negative, expected 0 or more: correct it")
+        if not (given["keep"] or "0").isdecimal() or given["keep_days"] < 0:
+            raise BackupError(
+                f"backup_keep is '{given['keep']}' and backup_keep_days is {given['keep_days']}, expected whole"
+                " numbers of 0 or more: correct them"
+            )
+        keep = int(given["keep"]) if given["keep"] else None
         if state == "closed":
             if isinstance(store, S3Store):
                 store.remove_copies()
@@ -63,10 +68,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             earlier = with_predecessors(backups, store.origin)
             require_secrets(Path(given["state_dir"]), given["generated"], earlier, cluster)
             new = plan_backup(backups, given["name"], given["prefix"], time.time())
+            new["keep"] = last_keep(backups, cluster, store.origin) if keep is None else keep
             if not is_dry:
                 store.clean()
                 store.begin(new["name"])
             warn_of_damage(backups, store)
+            for warning in unknown_keep_warnings(backups, cluster, store.origin) if keep is None else ():
+                Display().warning(warning)
             return {"changed": True, "new": new | {"directory": str(store.work)}}
         if is_dry:
             return {"changed": False}
@@ -75,6 +83,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         if state == "sealed":
             backup = seal(store, cluster, given["new"], given)
             return {"changed": True, "summary": f"{store.url}/{backup.name}: {backup.summary}"}
-        removed = prune(store, cluster, given["new"]["name"], given["keep"], given["keep_days"], time.time())
+        removed = prune(store, cluster, given["new"]["name"], keep, given["keep_days"], time.time())
         lines = "".join(f"{store.url}/{name}\n" for name in removed)
         return {"changed": bool(removed), "removed": removed, "diff": {"before": lines, "after": ""}}

@@ -14,6 +14,7 @@ from typing import Any
 from ..module_utils.backup.s3 import S3Store
 from ..module_utils.backup.store import BackupError, Store, create_private
 from ..module_utils.common.checksums import BLOCK_BYTES
+from ..module_utils.ndb.part_contents import part_problem
 from ..module_utils.ndb.part_files import PIECE_BYTES, below, is_intact, mib
 from ..plugin_utils.backup_action import STORE_SPEC, with_store
 from ..plugin_utils.job_action import JobAction
@@ -47,6 +48,11 @@ class ActionModule(JobAction):
         node, job = given["node"], given["job"]
         part = {"id": given["id"], "data_dir": node["data_dir"]}
         packed = self.call("_ndb_backup_part", part | {"state": "packed", "job": f"{job}-pack"})
+        if problem := part_problem(packed["contents"], given["id"], node["id"]):
+            raise BackupError(
+                f"On {self._target}, {problem}, expected all files that this node wrote: check that the host's address"
+                " and connection variables reach that data node, and run again. No backup was written or removed"
+            )
         files, directory = packed["files"], f"ndb/{node['id']}"
         if isinstance(store, S3Store):
             uploads = list(store.uploads(given["name"], directory, files))
@@ -63,7 +69,8 @@ class ActionModule(JobAction):
                 if number:
                     self.report(f"fetched {number} of {len(files)} pieces")
                 self._fetch(part, file, below(store.work / directory, file["name"]))
-        return {"changed": True, "part": {"node_id": node["id"], "bytes": packed["bytes"], "files": files}}
+        described = {key: packed[key] for key in ("bytes", "contents", "files")}
+        return {"changed": True, "part": {"node_id": node["id"]} | described}
 
     def _fetch(self, part: dict[str, Any], file: Mapping[str, Any], target: Path) -> None:
         remote = self._remote_file()

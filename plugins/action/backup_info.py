@@ -45,7 +45,7 @@ def _inspect(given: Mapping[str, Any], store: Store) -> dict[str, Any]:
             "lines": [f"{len(backups)} backups in {store.url}", *describe(backups, cluster)],
             "newest": describe_newest(backups, cluster, store.url, store.origin, time.time()),
         }
-    backup = choose(backups, given["name"], cluster, store.url, store.origin)
+    backup = choose(backups, given["name"], cluster, store.url, store.origin, to_restore=given["query"] == "open")
     found: dict[str, Any] = {"name": backup.name, "summary": f"{store.url}/{backup.name}: {backup.summary}"}
     warn_of_damage(backups, store)
     if given["query"] == "verify":
@@ -68,6 +68,6 @@ def _inspect(given: Mapping[str, Any], store: Store) -> dict[str, Any]:
 def _require_intact(store: Store, damage: str, name: str) -> None:
     if damage:
         raise BackupError(
-            f"{store.url}/{name} is damaged ({damage}), expected all files to be intact: choose another with -e "
+            f"{store.url}/{name} is damaged ({damage}), expected a complete backup: choose another with -e "
             "backup_name=NAME"
         )

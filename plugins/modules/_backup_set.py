@@ -68,9 +68,11 @@ options:
     type: bool
     default: false
   keep:
-    description: Number of backups to keep. V(0) keeps all.
-    type: int
-    default: 0
+    description:
+      - Number of backups to keep. V(0) keeps all. A new backup records it.
+      - If empty, the recorded number applies, but at least 7.
+    type: str
+    default: ""
   keep_days:
     description: Number of days to keep a backup. V(0) disables expiry by age.
     type: int

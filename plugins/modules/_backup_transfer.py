@@ -21,6 +21,7 @@ options:
   direction:
     description:
       - V(save) compresses the node's part and stores it. It reuses a job named C(JOB-pack) if one was started earlier.
+        It fails if the host has the files of another data node.
       - V(restore) checks the node's free disk space and sends the node its share.
     type: str
     choices: [save, restore]

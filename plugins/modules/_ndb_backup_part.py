@@ -76,6 +76,7 @@ EXAMPLES = "\n# Internal\n"
 #   free_bytes (with `state=reserved`, not in check mode): Free disk space, less what the redo log has yet to allocate.
 #   checkpoint_bytes (with `state=reserved`, not in check mode): Current size of the data node's checkpoints.
 #   bytes (with `state=packed`, not in check mode): Size of the part before compression.
+#   contents (with `state=packed`, not in check mode): Paths of the files that the data node wrote.
 #   files (with `state=packed`, not in check mode): The pieces, each with `name`, `size` and `sha256`.
 
 from collections.abc import Callable

@@ -17,7 +17,8 @@ options:
   query:
     description:
       - V(list) describes all backups.
-      - V(verify) reads every file of one backup, and compares it with its checksum.
+      - V(verify) reads every file of one backup, and compares it with its checksum. It also checks that each data
+        node's part has all files of that node.
       - V(open) verifies the small files of one backup, makes them available on the control node, and plans its restore.
     type: str
     choices: [list, verify, open]
@@ -25,8 +26,10 @@ options:
   name:
     description:
       - Name of the backup.
-      - If empty, the newest backup with a timestamp name is used. The task fails if that backup has lost more than half
-        of the rows.
+      - If empty, the newest backup is used, whatever its name. The task fails if that is a regular backup that has lost
+        more than half of the rows.
+      - With O(query=open) it also fails if the newest backup has no timestamp name, or has another origin although
+        this origin has backups.
     type: str
     default: ""
   data_nodes:

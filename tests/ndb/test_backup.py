@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_contents import part_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_files import SPARE_BYTES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, retry
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.table_checksums import (
@@ -184,6 +185,15 @@ def written(source: NdbCluster) -> tuple[Backup, set[int]]:
 def users(ndb: NdbCluster) -> set[int]:
     with ndb.connect(database=DATABASE) as connection:
         return {number for (number,) in query(connection, "SELECT id FROM hdfs_users")}
+
+
+def test_a_part_needs_exactly_the_files_that_its_data_node_writes(written: tuple[Backup, set[int]]) -> None:
+    backup = written[0]
+    for node_id, other in ((3, 4), (4, 3)):
+        names = {str(path.relative_to(backup.directory.parent)) for path in backup.directory.rglob(f"*.{node_id}.*")}
+        assert part_problem(names, backup.number, node_id) == ""
+        assert f"files of data node {node_id}" in part_problem(names, backup.number, other)
+        assert all(name in part_problem(names - {name}, backup.number, node_id) for name in names)
 
 
 def test_a_drill_restores_alongside_the_live_rows(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:

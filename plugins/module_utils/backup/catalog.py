@@ -9,8 +9,8 @@ from typing import Any
 
 from ..settings.duration import format_duration
 from .manifest import Backup, load, shorten
-from .retention import collapses, in_order, rotated, suspects, with_predecessors
-from .store import TIMED_NAME, BackupError, Store
+from .retention import collapses, complete, in_order, position, rotated, suspects, with_predecessors
+from .store import TIMED_NAME, BackupError, Store, timed_name
 
 
 def read_catalog(store: Store) -> list[Backup]:
@@ -35,14 +35,40 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     return [line(backup) for backup in backups]
 
 
+def newest(backups: Sequence[Backup], cluster: str, origin: str = "") -> Backup | None:
+    """Return the backup of this cluster that was taken last, whatever its name.
+
+    It may be damaged, because skipping such a backup would silently restore older data. A damaged backup is skipped
+    only if it is known to be of another origin, or if neither its manifest nor its name says when it was taken.
+    """
+    last = next(reversed(complete(backups, cluster)), None)
+    for backup in reversed(backups):
+        is_own = backup.cluster in ("", cluster) and (not origin or backup.origin in ("", origin))
+        if not (backup.problem and is_own and (backup.cluster or TIMED_NAME.fullmatch(backup.name))):
+            continue
+        if not last or (position(backup) > position(last) if backup.cluster else backup.name > _timed_name(last)):
+            return backup
+    return last
+
+
+def _timed_name(backup: Backup) -> str:
+    return backup.name if TIMED_NAME.fullmatch(backup.name) else timed_name(backup.time)
+
+
 def describe_newest(backups: Sequence[Backup], cluster: str, url: str, origin: str, now: float) -> str:
     """One line with the age of the deployment's newest complete backup. `now` is in seconds since 1970."""
-    own = [one for one in with_predecessors(backups, origin) if not one.problem and one.cluster == cluster]
+    own = complete(with_predecessors(backups, origin), cluster)
+    last = newest([*own, *(one for one in backups if one.problem)], cluster, origin)
+    damage = f"The newest backup cannot be restored: {_damage(last, url)}. " if last and last.problem else ""
     if not own:
-        return f"This deployment has no complete backup in {url}"
-    newest = in_order(own)[-1]
-    minutes = max(1, round((now - newest.time) / 60))
-    return f"The newest backup is {format_duration(60 * minutes)} old: {url}/{newest.name} ({newest.summary})"
+        return f"{damage}This deployment has no complete backup in {url}"
+    age = format_duration(60 * max(1, round((now - own[-1].time) / 60)))
+    subject = f"{damage}The last complete one" if damage else "The newest backup"
+    return f"{subject} is {age} old: {url}/{own[-1].name} ({own[-1].summary})"
+
+
+def _damage(backup: Backup, url: str) -> str:
+    return f"{url}/{backup.name} {'is damaged' if backup.is_accessible else 'cannot be read'} ({backup.problem})"
 
 
 def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
@@ -60,39 +86,50 @@ def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
     return [text for text, found in ((warning, names), (foreign, added)) if found]
 
 
-def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin: str = "") -> Backup:
-    """Return the named backup, or by default the newest one with a timestamp name.
+def choose(
+    backups: Sequence[Backup], name: str, cluster: str, url: str, origin: str = "", *, to_restore: bool = True
+) -> Backup:
+    """Return the named backup, or by default the newest one. The default is never an older one.
 
-    The default is rejected if it may have been taken after a data loss. A backup of another origin is the default
-    only if this origin has none, as after the loss of a region.
+    The default is rejected if it may have been taken after a data loss. To be restored, it must also be a regular
+    backup of this deployment: a safety backup would undo the last restore, and one with a name may hold a state that
+    its operator wanted only to preserve. Another origin is accepted if this one has no backup, as after the loss of
+    a region.
 
     Raises:
-        BackupError: the backup does not exist, is damaged, has lost most rows, or belongs to another deployment.
+        BackupError: the backup does not exist, is damaged, belongs to another deployment, or must be named.
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
-    suspect = suspects(backups, cluster)
-    if origin and not name and any(one.origin == origin for one in rotated(backups, cluster)):
-        own = {one.name for one in with_predecessors(backups, origin)}
-        backups = [one for one in backups if one.name in own or (one.problem and not one.origin)]
-    chosen = next((backup for backup in backups if backup.name == name), None) if name else _last(backups, cluster)
+    chosen = next((one for one in backups if one.name == name), None) if name else newest(backups, cluster, origin)
     if chosen is None:
         raise BackupError(
-            f"{url} has no backup {f'named {name}' if name else f'of {cluster} with a timestamp name'}, expected one: "
+            f"{url} has no backup {f'named {name}' if name else f'of {cluster}'}, expected one: "
             f"set backup_location, backup_cluster or backup_name{listing}"
         )
     if not chosen.is_accessible:
-        raise BackupError(f"{url}/{chosen.name} cannot be read: {chosen.problem}{listing}")
+        raise BackupError(f"{_damage(chosen, url)}{listing}")
     if chosen.problem:
         raise BackupError(
-            f"{url}/{chosen.name} is damaged ({chosen.problem}), expected all files to be intact: choose another "
-            f"with -e backup_name=NAME{listing}"
+            f"{_damage(chosen, url)}, expected a complete backup: choose another with -e backup_name=NAME{listing}"
         )
     if chosen.cluster != cluster:
         raise BackupError(
             f"{url}/{chosen.name} belongs to {chosen.cluster}, expected {cluster}: to restore it, copy it to the "
             f"sibling directory {chosen.cluster} and add -e backup_cluster={chosen.cluster}"
         )
-    normal = None if name else (suspect | collapses(rotated(backups, cluster))).get(chosen.name)
+    is_timed = bool(TIMED_NAME.fullmatch(chosen.name))
+    if name or not (is_timed or to_restore):
+        return chosen
+    own = complete(with_predecessors(backups, origin), cluster) if origin else []
+    is_foreign = bool(own) and chosen not in own
+    if to_restore and (is_foreign or not is_timed):
+        found = "is from another deployment of this name" if is_foreign else "is a named or safety backup"
+        raise BackupError(
+            f"The newest backup, {chosen.name}, {found}, expected a regular backup of this deployment: to use it, add"
+            f" -e backup_name={chosen.name}, or else name an older one{listing}"
+        )
+    series = rotated(own or backups, cluster)
+    normal = (suspects(backups, cluster) | collapses(series)).get(chosen.name)
     if normal:
         is_emptied = normal.has_files and not chosen.has_files
         raise BackupError(
@@ -101,20 +138,6 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
             f" one with -e backup_name=NAME{listing}"
         )
     return chosen
-
-
-def _last(backups: Sequence[Backup], cluster: str) -> Backup | None:
-    """Return the newest backup with a timestamp name, even if it is damaged.
-
-    Skipping a damaged backup would silently restore older data.
-    """
-    last = next(reversed(rotated(backups, cluster)), None)
-    for backup in backups:
-        is_suspect = backup.problem and backup.cluster in ("", cluster) and TIMED_NAME.fullmatch(backup.name)
-        # Without a sequence number, only the timestamp in the name gives the order
-        if is_suspect and (not last or (backup.sequence or last.sequence, backup.name) > (last.sequence, last.name)):
-            return backup
-    return last
 
 
 def shares(backup: Backup, nodes: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:

@@ -5,6 +5,7 @@
 Format 1 contains the data nodes' files as they were written. Format 2 contains them in compressed pieces. Its manifest
 has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack the pieces fails before it drops anything.
 Format 3 has table checksums of version 2. An older release rejects its format number, also before it drops anything.
+Up to 0.10.0, a manifest neither lists the files in each part's archive nor records backup_keep.
 """
 
 from __future__ import annotations

@@ -7,14 +7,18 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections import deque
+from collections.abc import Generator, Iterator, Mapping
+from contextlib import closing
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
 from ..common.advice import abridged, file_advice
-from ..common.checksums import stream_sha256
 from ..ndb.own_tables import OWN_TABLES
+from ..ndb.part_contents import owner_problem, part_problem
+from ..ndb.part_files import ARCHIVE_ERRORS, open_archive
 from .earlier_formats import ndb_of, part_suffixes
 from .store import SUMS, UNFINISHED, BackupError, Store
 
@@ -24,6 +28,8 @@ ZNODES = "znodes.gz"
 TIME_FORMAT = "%Y-%m-%dT%H:%M:%SZ"
 _SUM = re.compile(r"([0-9a-fA-F]{64}) [ *](.+)")
 _MAX_LISTED = 5
+# Small, because a listing reads only the beginning of an archive
+_READ_BYTES = 2**16
 
 
 @dataclass(frozen=True)
@@ -39,11 +45,14 @@ class Backup:
         sequence: orders the deployment's backups even if the clock was wrong; 0 in format 1.
         accepts_collapse: whether its operator has declared that it is expected to have far fewer rows.
         znodes: number of znodes.
-        ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id` and `part_bytes`; empty without NDB.
+        ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id`, `part_bytes` and `part_contents`; empty without
+            NDB.
         files: `size` and `sha256` by path.
         origin: account, region and project of its deployment, or its ID on own machines; empty before format 3.
         is_accessible: false if the problem is that its files may not be read, so that it may well be intact.
         added: the files in its directory that its checksums do not list, and that are therefore somebody else's.
+        keep: the last value of backup_keep that a run had set; None if there was none.
+        records_keep: false up to 0.10.0, whose backups may have been taken with any backup_keep.
     """
 
     name: str
@@ -59,6 +68,8 @@ class Backup:
     origin: str = ""
     is_accessible: bool = True
     added: tuple[str, ...] = ()
+    keep: int | None = None
+    records_keep: bool = True
 
     @property
     def rows(self) -> int:
@@ -78,6 +89,11 @@ class Backup:
         tables = len(self.ndb.get("tables", ()))
         origin = f", from {self.origin}" if self.origin else ""
         return f"{time}, {self.rows} rows in {tables} tables, {self.znodes} znodes, {size:,.1f} MiB{origin}"
+
+    @property
+    def archives(self) -> list[int]:
+        """The data nodes whose part is a compressed archive."""
+        return list(self.ndb.get("node_ids", ())) if self.format > 1 else []
 
     def part(self, node_id: int) -> list[str]:
         """The files that one data node wrote."""
@@ -105,19 +121,21 @@ def format_sums(sums: Mapping[str, str]) -> str:
 
 
 def load(store: Store, name: str, sizes: Mapping[str, int]) -> Backup:
-    """Load a backup, with any `problem` that its manifest and file sizes reveal."""
+    """Load a backup, with any `problem` that its manifest, its file sizes and the start of its parts reveal."""
     absent = [file for file in (SUMS, MANIFEST) if file not in sizes]
     if absent and sizes:  # a directory that may not be listed also has no files
         return Backup(name, f"{' and '.join(absent)} missing")
+    backup = Backup(name)
     try:
         with store.open(name, SUMS) as sums, store.open(name, MANIFEST) as manifest:
-            return parse(name, sums.read(), manifest.read(), sizes)
+            backup = parse(name, sums.read(), manifest.read(), sizes)
+        return backup if backup.problem else replace(backup, problem=shorten(list(_foreign_parts(store, backup))))
     except BackupError as error:
-        return Backup(name, str(error), is_accessible=False)
+        return replace(backup, problem=str(error), is_accessible=False)
     except PermissionError as error:
-        return Backup(name, f"{error}, expected to read it: {file_advice(error, '')}", is_accessible=False)
+        return replace(backup, problem=f"{error}, expected to read it: {file_advice(error, '')}", is_accessible=False)
     except OSError as error:
-        return Backup(name, str(error))
+        return replace(backup, problem=str(error))
 
 
 def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str, int]) -> Backup:
@@ -137,6 +155,8 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
             time=int(datetime.strptime(manifest["time"], TIME_FORMAT).replace(tzinfo=UTC).timestamp()),
             sequence=int(manifest.get("sequence", 0)),
             accepts_collapse=bool(manifest.get("accepts_collapse")),
+            keep=None if manifest.get("keep") is None else int(manifest["keep"]),
+            records_keep="keep" in manifest,
             znodes=int(manifest["znodes"]),
             ndb=ndb_of(manifest),
             files={path: {"size": sizes.get(path, 0), "sha256": checksum} for path, checksum in sums.items()},
@@ -147,23 +167,31 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
         gaps += [
             f"{path} truncated" for path, size in manifest.get("sizes", {}).items() if sizes.get(path, size) != size
         ]
-        gaps += _absent_parts(backup)
+        gaps += filter(None, _incomplete_parts(backup))
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         return Backup(name, f"unreadable ({type(error).__name__}: {error})")
     return replace(backup, problem=shorten(gaps))
 
 
 def verify(store: Store, backup: Backup, paths: list[str]) -> str:
-    """Read these files of a backup. Return a message about unreadable or corrupt ones, or an empty string."""
-    differing = []
-    for path in paths:
+    """Read these files of a backup once, and check the files in each data node's archive that is among them.
+
+    Returns:
+        A message about unreadable or corrupt files and wrong parts, or an empty string.
+    """
+    parts = {node_id: backup.part(node_id) for node_id in backup.archives if {*backup.part(node_id)} <= {*paths}}
+    others = sorted({*paths}.difference(*parts.values()))
+    problems: list[str] = []
+    for node_id, group in (*((0, [path]) for path in others), *parts.items()):
+        differing: list[str] = []
+        blocks = _read(store, backup, group, differing)
         try:
-            with store.open(backup.name, path) as stream:
-                if stream_sha256(stream) != backup.files[path]["sha256"]:
-                    differing.append(f"{path} does not match {SUMS}")
+            problem = _archive_problem(blocks, backup.ndb["id"], node_id) if node_id else ""
+            deque(blocks, maxlen=0)  # reads the rest
         except (BackupError, OSError) as error:
-            differing.append(f"{path} unreadable ({error})")
-    return shorten(differing)
+            problem = f"{f'ndb/{node_id}' if node_id else group[0]} unreadable ({error})"
+        problems += differing or filter(None, [problem])
+    return shorten(problems)
 
 
 def shorten(lines: list[str]) -> str:
@@ -171,7 +199,7 @@ def shorten(lines: list[str]) -> str:
     return abridged(lines, _MAX_LISTED)
 
 
-def _absent_parts(backup: Backup) -> Iterator[str]:
+def _incomplete_parts(backup: Backup) -> Iterator[str]:
     if backup.znodes and ZNODES not in backup.files:
         yield f"{ZNODES} missing"
     if backup.ndb and not (backup.ndb["tables"] and backup.ndb["node_ids"]):
@@ -180,3 +208,44 @@ def _absent_parts(backup: Backup) -> Iterator[str]:
     for node_id in backup.ndb.get("node_ids", ()):
         if not all(any(path.endswith(kind) for path in backup.part(node_id)) for kind in kinds):
             yield f"the part of data node {node_id} missing"
+        elif backup.format == 1:
+            yield part_problem([path.split("/", 2)[2] for path in backup.part(node_id)], backup.ndb["id"], node_id)
+        elif "part_contents" in backup.ndb:
+            yield part_problem(backup.ndb["part_contents"][str(node_id)], backup.ndb["id"], node_id)
+
+
+def _foreign_parts(store: Store, backup: Backup) -> Iterator[str]:
+    """Check the first file in each archive whose files the manifest does not list, as up to 0.10.0."""
+    for node_id in () if "part_contents" in backup.ndb else backup.archives:
+        blocks = _read(store, backup, backup.part(node_id), [])
+        try:
+            with closing(blocks), open_archive(blocks, _READ_BYTES) as archive:
+                first = archive.next()
+        except ARCHIVE_ERRORS as error:
+            yield _corrupt(node_id, error)
+        else:
+            yield from filter(None, [owner_problem([first.name] if first else [], node_id)])
+
+
+def _archive_problem(blocks: Iterator[bytes], backup_id: int, node_id: int) -> str:
+    try:
+        with open_archive(blocks, _READ_BYTES) as archive:
+            return part_problem(archive.getnames(), backup_id, node_id)
+    except ARCHIVE_ERRORS as error:
+        return _corrupt(node_id, error)
+
+
+def _corrupt(node_id: int, error: Exception) -> str:
+    return f"the part of data node {node_id} cannot be unpacked ({error})"
+
+
+def _read(store: Store, backup: Backup, paths: list[str], differing: list[str]) -> Generator[bytes, None, None]:
+    """Yield the blocks of these files, and add a line to `differing` for each file with another checksum."""
+    for path in paths:
+        digest = hashlib.sha256()
+        with store.open(backup.name, path) as stream:
+            for block in iter(partial(stream.read, _READ_BYTES), b""):
+                digest.update(block)
+                yield block
+        if digest.hexdigest() != backup.files[path]["sha256"]:
+            differing.append(f"{path} does not match {SUMS}")

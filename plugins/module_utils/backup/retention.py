@@ -11,14 +11,28 @@ from .earlier_formats import is_anonymous, latest_start
 from .manifest import Backup
 from .store import TIMED_NAME
 
+DEFAULT_KEEP = 7
 _DAY = 86400
 # A loss of rows is ignored below this count: a new file system has a few dozen rows, and their number fluctuates
 _FEWEST_ROWS = 100
 
 
+def position(backup: Backup) -> tuple[int, int, bool, str]:
+    """The sort key of a backup. The time decides only among format 1 backups, which precede all others.
+
+    A backup follows its copies under other names, so that it counts as the last one with its data.
+    """
+    return backup.sequence, backup.time, bool(TIMED_NAME.fullmatch(backup.name)), backup.name
+
+
 def in_order(backups: Iterable[Backup]) -> list[Backup]:
-    """Sort oldest first. The time decides only among format 1 backups, which precede all others."""
-    return sorted(backups, key=lambda backup: (backup.sequence, backup.time, backup.name))
+    """Sort oldest first."""
+    return sorted(backups, key=position)
+
+
+def complete(backups: Iterable[Backup], cluster: str) -> list[Backup]:
+    """Return the backups of this cluster that have no known problem, oldest first."""
+    return in_order(one for one in backups if not one.problem and one.cluster == cluster)
 
 
 def of_origin(backups: Sequence[Backup], origin: str) -> list[Backup]:
@@ -41,9 +55,7 @@ def with_predecessors(backups: Sequence[Backup], origin: str) -> list[Backup]:
 
 def rotated(backups: Iterable[Backup], cluster: str) -> list[Backup]:
     """Return the backups that retention applies to, oldest first: complete, of this cluster, with a timestamp name."""
-    return in_order(
-        one for one in backups if not one.problem and one.cluster == cluster and TIMED_NAME.fullmatch(one.name)
-    )
+    return [one for one in complete(backups, cluster) if TIMED_NAME.fullmatch(one.name)]
 
 
 def collapses(series: Sequence[Backup]) -> dict[str, Backup]:
@@ -68,11 +80,11 @@ def suspects(backups: Sequence[Backup], cluster: str) -> dict[str, Backup]:
     because a deployment that replaces another may have a new origin. A backup of an empty file system is compared
     with all earlier backups.
     """
-    complete = in_order(one for one in backups if not one.problem and one.cluster == cluster)
-    found = _emptied(complete)
-    for origin in sorted({one.origin for one in complete}):
-        own = rotated((one for one in complete if one.origin == origin), cluster)
-        earlier = complete[: complete.index(own[0])] if own else []
+    usable = complete(backups, cluster)
+    found = _emptied(usable)
+    for origin in sorted({one.origin for one in usable}):
+        own = rotated((one for one in usable if one.origin == origin), cluster)
+        earlier = usable[: usable.index(own[0])] if own else []
         collapsed = collapses([*(one for one in earlier if one.origin != origin), *own])
         found |= {one.name: collapsed[one.name] for one in own if one.name in collapsed}
     return found
@@ -130,3 +142,32 @@ def expired(series: Sequence[Backup], keep: int, keep_days: int, now: float) -> 
         return keep_days > 0 and latest_start(backup.format, backup.time) < now - keep_days * _DAY
 
     return [backup for index, backup in enumerate(series[:-1]) if index < first_kept or is_too_old(backup)]
+
+
+def last_keep(backups: Sequence[Backup], cluster: str, origin: str) -> int | None:
+    """Return the last value of backup_keep that a run of this deployment has set, if a backup records one."""
+    own = in_order(one for one in of_origin(backups, origin) if one.cluster == cluster and one.keep is not None)
+    return own[-1].keep if own else None
+
+
+def expired_by_default(series: Sequence[Backup], last: int | None, keep_days: int, now: float) -> list[Backup]:
+    """Like `expired`, for a run that omits backup_keep. `last` is what `last_keep` returns.
+
+    A value below the default may have been meant for one run, so it is not applied. If no value is known, the backups
+    of earlier releases do not expire by count, and at least as many new ones are kept.
+    """
+    unknown = [one for one in series if not one.records_keep] if last is None else []
+    keep = 0 if last == 0 else max(DEFAULT_KEEP, last or len(unknown))
+    too_old = expired(series, 0, keep_days, now)
+    return [one for one in expired(series, keep, keep_days, now) if one not in unknown or one in too_old]
+
+
+def unknown_keep_warnings(backups: Sequence[Backup], cluster: str, origin: str) -> list[str]:
+    """Return a warning if backups of earlier releases stay only because no run has set backup_keep."""
+    series = rotated(of_origin(backups, origin), cluster)
+    if last_keep(backups, cluster, origin) is not None or all(one.records_keep for one in series[:-DEFAULT_KEEP]):
+        return []
+    return [
+        "Backups of 0.10.0 or earlier are kept, because they do not record their retention: to let them expire, run"
+        f" backup.yml once with -e backup_keep={DEFAULT_KEEP}, or the number of backups that you want to keep"
+    ]

@@ -9,6 +9,7 @@ import os
 import re
 import shutil
 from collections.abc import Iterable
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO, Protocol
 
@@ -71,6 +72,11 @@ class Store(Protocol):
         """Remove temporary files and unfinished backups; returns whether there were any."""
 
 
+def timed_name(time: int) -> str:
+    """The name of a backup that begins at this time, in seconds since 1970."""
+    return datetime.fromtimestamp(time, UTC).strftime("%Y%m%dT%H%M%SZ")
+
+
 def is_hidden(name: str) -> bool:
     """Whether a directory of a store cannot be a backup."""
     return name.startswith(".")
@@ -105,9 +111,12 @@ class DirectoryStore:
         self.work = directory / f"{UNFINISHED}{self._suffix}"
 
     def list(self) -> dict[str, dict[str, int]]:
-        """See `Store`."""
+        """See `Store`. A link counts only if it leads to a backup that was moved out of the store."""
         found = self._directory.iterdir() if self._directory.exists() else ()
-        return {path.name: _readable_sizes(path) for path in found if path.is_dir() and not is_hidden(path.name)}
+        paths: dict[Path, Path] = {}
+        for path in sorted((path for path in found if path.is_dir() and not is_hidden(path.name)), key=_precedence):
+            paths.setdefault(path.resolve(), path)
+        return {path.name: _readable_sizes(path) for path in paths.values()}
 
     def open(self, name: str, file: str) -> IO[bytes]:
         """See `Store`."""
@@ -119,6 +128,8 @@ class DirectoryStore:
 
     def begin(self, name: str) -> None:
         """See `Store`."""
+        if os.path.lexists(self._directory / name):
+            raise BackupError(f"{self._directory / name} exists, expected a new name: choose another backup_name")
         create_private(self.work)
 
     def written(self, name: str) -> dict[str, int]:
@@ -146,6 +157,13 @@ class DirectoryStore:
         names = {f"{name}{suffix}" for name in (UNFINISHED, _REMOVED) for suffix in (UNNAMED_ORIGIN, self._suffix)}
         removed = [remove_tree(self._directory / name) for name in names]
         return any(removed)
+
+
+def _precedence(path: Path) -> tuple[bool, bool, bool, str]:
+    """Order the entries that lead to one directory: the directory itself, then links that name no other link."""
+    is_link = path.is_symlink()
+    is_indirect = is_link and (path.parent / path.readlink()).is_symlink()
+    return is_link, is_indirect, not TIMED_NAME.fullmatch(path.name), path.name
 
 
 def _readable_sizes(backup: Path) -> dict[str, int]:

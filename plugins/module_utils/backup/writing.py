@@ -13,8 +13,8 @@ from typing import Any
 from ..common.checksums import sha256_of
 from .catalog import read_catalog
 from .manifest import FORMAT, MANIFEST, TIME_FORMAT, Backup, format_sums, parse
-from .retention import collapses, dispensable, expired, of_origin, rotated, with_predecessors
-from .store import SUMS, TIMED_NAME, BackupError, Store, file_sizes
+from .retention import collapses, dispensable, expired, expired_by_default, of_origin, rotated, with_predecessors
+from .store import SUMS, TIMED_NAME, BackupError, Store, file_sizes, timed_name
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,199}")
 _NDB_KEYS = ("version", "node_ids", "databases", "tables", "memory", "tablespaces", "replicas")
@@ -35,7 +35,7 @@ def plan_backup(backups: Sequence[Backup], name: str, prefix: str, now: float) -
     if name in taken:
         raise BackupError(f"The backup {name} exists, expected a new name: choose another backup_name")
     time = int(now)
-    while (timed := prefix + datetime.fromtimestamp(time, UTC).strftime("%Y%m%dT%H%M%SZ")) in taken:
+    while (timed := prefix + timed_name(time)) in taken:
         time += 1
     # The sequence number is at least the time, so that the backup also sorts after backups that are unreadable now
     sequence = max([time, *(backup.sequence + 1 for backup in backups)])
@@ -48,7 +48,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
     Args:
         store: holds the files.
         cluster: name of the deployment.
-        new: what `plan_backup` returned.
+        new: what `plan_backup` returned, and the `keep` to record.
         content: `znodes`, `accepts_collapse`, `ndb` (the result of ndb_backup) and `parts` (of backup_transfer).
 
     Raises:
@@ -60,7 +60,11 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
     sums = {path: file["sha256"] for path, file in pieces.items()} | {
         path: sha256_of(store.work / path) for path in own
     }
-    described = {"id": new["time"], "part_bytes": {str(part["node_id"]): part["bytes"] for part in parts}}
+    described = {
+        "id": new["time"],
+        "part_bytes": {str(part["node_id"]): part["bytes"] for part in parts},
+        "part_contents": {str(part["node_id"]): part["contents"] for part in parts},
+    }
     manifest = {
         "format": FORMAT,
         "cluster": cluster,
@@ -68,6 +72,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         "time": datetime.fromtimestamp(new["time"], UTC).strftime(TIME_FORMAT),
         "sequence": new["sequence"],
         "accepts_collapse": content["accepts_collapse"],
+        "keep": new["keep"],
         "znodes": content["znodes"],
         "ndb_cluster": described | {key: ndb[key] for key in _NDB_KEYS} if ndb else {},
         "sizes": own | {path: file["size"] for path, file in pieces.items()},
@@ -82,8 +87,10 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
     return backup
 
 
-def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now: float) -> list[str]:
+def prune(store: Store, cluster: str, name: str, keep: int | None, keep_days: int, now: float) -> list[str]:
     """Check that the named backup is complete, then remove the expired backups and return their names.
+
+    `keep` is None if this run omits backup_keep.
 
     Raises:
         BackupError: the named backup is incomplete, or has lost most rows.
@@ -102,7 +109,11 @@ def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now:
             " -e backup_accept_collapse=true"
         )
     own = {backup.name for backup in of_origin(backups, store.origin) if not backup.added} - {name}
-    candidates = [backup for backup in expired(series, keep, keep_days, now) if backup.name in own]
+    if keep is None:
+        due = expired_by_default(series, new.keep, keep_days, now)
+    else:
+        due = expired(series, keep, keep_days, now)
+    candidates = [backup for backup in due if backup.name in own]
     names = [backup.name for backup in dispensable(backups, candidates, series[-1] if series else new)]
     for old in names:
         store.remove(old)

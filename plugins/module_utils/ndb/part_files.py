@@ -5,13 +5,15 @@
 from __future__ import annotations
 
 import gzip
+import io
 import mmap
 import os
 import shutil
 import tarfile
 import zlib
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Generator, Iterator, Sequence
+from contextlib import closing, contextmanager, suppress
+from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Any, BinaryIO, cast
 
@@ -22,6 +24,7 @@ SPARE_BYTES = 256 * 2**20
 """Disk space that parts leave free, for logs and for the changes made during a backup."""
 ARCHIVE = ".tar.gz."
 """Separates the name of a part from the number of its piece."""
+ARCHIVE_ERRORS = (tarfile.TarError, gzip.BadGzipFile, zlib.error, EOFError)
 
 
 class PartError(Exception):
@@ -85,30 +88,25 @@ class _Consumer:
 
 
 class _Joiner:
-    """A readable file object that concatenates the pieces."""
+    """A readable file object that concatenates blocks."""
 
-    def __init__(self, paths: Sequence[Path], progress: Callable[[str], None]) -> None:
-        self._paths, self._progress = paths, progress
-        self._number = self._offset = 0
+    def __init__(self, blocks: Iterator[bytes]) -> None:
+        self._blocks, self._block = blocks, io.BytesIO()
 
     def read(self, size: int) -> bytes:
-        while self._number < len(self._paths):
-            with self._paths[self._number].open("rb") as piece:
-                piece.seek(self._offset)
-                data = piece.read(size)
-            if data:
-                self._offset += len(data)
-                return data
-            self._number, self._offset = self._number + 1, 0
-            self._progress(f"unpacked {self._number} of {len(self._paths)} pieces")
-        return b""
+        data = self._block.read(size)
+        if not data:
+            self._block = io.BytesIO(next(self._blocks, b""))
+            data = self._block.read(size)
+        return data
 
 
 def pack(source: Path, target: Path, progress: Callable[[str], None], piece_bytes: int = PIECE_BYTES) -> dict[str, Any]:
     """Move the directory that a data node wrote into pieces in `target`, so that the disk never holds both.
 
     Returns:
-        `bytes`, the unpacked size, and `files`, each with `name`, `size` and `sha256`.
+        `bytes`, the unpacked size; `contents`, the paths in the archive; and the pieces in `files`, each with `name`,
+        `size` and `sha256`.
 
     Raises:
         PartError: the data node wrote nothing.
@@ -133,7 +131,15 @@ def pack(source: Path, target: Path, progress: Callable[[str], None], piece_byte
                 archive.addfile(archive.gettarinfo(path, str(path.relative_to(target))), _Consumer(file))
     remove_tree(moved)
     files = [{"name": path.name, "size": path.stat().st_size, "sha256": sha256_of(path)} for path in splitter.paths]
-    return {"bytes": size, "files": files}
+    return {"bytes": size, "contents": [str(path.relative_to(target)) for path in members], "files": files}
+
+
+@contextmanager
+def open_archive(blocks: Iterator[bytes], buffer_bytes: int = BLOCK_BYTES) -> Iterator[tarfile.TarFile]:
+    """Read a part once, from the non-empty blocks of its pieces. Raises one of `ARCHIVE_ERRORS` if it is corrupt."""
+    compressed = gzip.GzipFile("", "rb", fileobj=cast(BinaryIO, _Joiner(blocks)))
+    with compressed, tarfile.open(fileobj=compressed, mode="r|", bufsize=buffer_bytes) as archive:
+        yield archive
 
 
 def unpack(pieces: Sequence[Path], target: Path, progress: Callable[[str], None]) -> None:
@@ -142,9 +148,15 @@ def unpack(pieces: Sequence[Path], target: Path, progress: Callable[[str], None]
     Raises:
         PartError: they are not an archive of plain files.
     """
-    compressed = gzip.GzipFile("", "rb", fileobj=cast(BinaryIO, _Joiner(pieces, progress)))
+
+    def read() -> Generator[bytes, None, None]:
+        for number, piece in enumerate(pieces, 1):
+            with piece.open("rb") as stream:
+                yield from iter(partial(stream.read, BLOCK_BYTES), b"")
+            progress(f"unpacked {number} of {len(pieces)} pieces")
+
     try:
-        with compressed, tarfile.open(fileobj=compressed, mode="r|", bufsize=BLOCK_BYTES) as archive:
+        with closing(read()) as blocks, open_archive(blocks) as archive:
             for member in archive:
                 content = archive.extractfile(member) if member.isfile() else None
                 if content is None:
@@ -153,7 +165,7 @@ def unpack(pieces: Sequence[Path], target: Path, progress: Callable[[str], None]
                 path.parent.mkdir(parents=True, exist_ok=True)
                 with path.open("wb") as file:
                     shutil.copyfileobj(content, file, BLOCK_BYTES)
-    except (tarfile.TarError, gzip.BadGzipFile, zlib.error, EOFError) as error:
+    except ARCHIVE_ERRORS as error:
         raise PartError(
             f"{pieces[0].name} cannot be unpacked ({error}), expected a part of a backup: choose another backup_name"
         ) from error

@@ -16,6 +16,7 @@ from typing import Any
 
 from ..common.checksums import BLOCK_BYTES
 from .disk_usage import checkpoint_bytes, free_bytes
+from .part_contents import part_problem
 from .part_files import ARCHIVE, SPARE_BYTES, PartError, below, is_intact, mib, remove_tree, unpack
 from .part_http import download
 from .part_saving import parts_directory
@@ -91,7 +92,7 @@ class StagedParts:
         """Download the files that have a `url`, verify all, and unpack them.
 
         Raises:
-            PartError: a file does not match the backup's checksums.
+            PartError: a file does not match the backup's checksums, or a part is not the whole one of its data node.
         """
         for number, file in enumerate(self._files):
             progress(f"received and verified {number} of {len(self._files)} files")
@@ -109,6 +110,12 @@ class StagedParts:
             pieces = sorted(part.glob(f"*{ARCHIVE}*"))
             if pieces:
                 unpack(pieces, part, progress)
+            problem = part_problem({str(path.relative_to(part)) for path in part.rglob("*")}, self._id, node_id)
+            if problem:
+                raise PartError(
+                    f"The backup is damaged ({problem}), expected each data node's own files: choose another with -e"
+                    " backup_name=NAME"
+                )
 
     def load(self, command: Sequence[str], progress: Callable[[str], None]) -> None:
         """Load each part. Rows are overwritten, so a part can be loaded again after a transient error.

@@ -1,6 +1,6 @@
 ---
 # Where backups are stored, and which one is read
-backup_location: "{{ '~/lambdafs-backups' | expanduser }}"
+backup_location: ""
 backup_staging_dir: /var/tmp/lambdafs-backups
 backup_cluster: "{{ lambdafs_cluster_name }}"
 backup_name: ""
@@ -9,7 +9,7 @@ backup_name: ""
 backup_passphrase: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_BACKUP_PASSPHRASE') }}"
 
 # Retention
-backup_keep: 7
+backup_keep: null
 backup_keep_days: 0
 backup_accept_collapse: false
 

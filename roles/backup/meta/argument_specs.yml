@@ -11,10 +11,11 @@ argument_specs:
     options:
       backup_location:
         type: str
-        default: "{{ '~/lambdafs-backups' | expanduser }}"
+        default: ""
         description:
           - Directory on the control node that stores the backups, with one subdirectory per deployment.
           - Can also be an S3 location, C(s3://BUCKET) or C(s3://BUCKET/PREFIX).
+          - If empty, the location that was last set for a backup from this control node, or else C(~/lambdafs-backups).
       backup_staging_dir:
         type: path
         default: /var/tmp/lambdafs-backups
@@ -28,8 +29,8 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Name of the backup to take or restore. If empty, a new backup is named after the current time, and a restore uses
-            the newest such backup.
+          - Name of the backup to take or restore. If empty, a new backup is named after the current time, and the newest
+            backup is verified or restored. A restore then fails if that is a named or safety backup.
           - Named backups are kept until you delete them.
       backup_passphrase:
         type: str
@@ -41,8 +42,10 @@ argument_specs:
           - If empty, one is generated once and stored as backup_passphrase in C(lambdafs_state_dir).
       backup_keep:
         type: int
-        default: 7
-        description: Number of backups to retain; 0 retains all.
+        default: null
+        description:
+          - Number of backups to retain; 0 retains all.
+          - If omitted, the number that was last set, which each backup records, but at least 7.
       backup_keep_days:
         type: int
         default: 0

@@ -9,5 +9,6 @@
 
 - name: Report the backups
   ansible.builtin.debug:
-    msg: >-
-      {{ __backup_inspected.lines | default([__backup_inspected.summary | default(''), 'All files match their checksums.']) }}
+    msg: "{{ __backup_inspected.lines | default([__backup_inspected.summary | default(''), __backup_verified]) }}"
+  vars:
+    __backup_verified: All files match their checksums, and no data node's part is missing or another node's.

@@ -38,6 +38,13 @@
         store: "{{ __backup_own_store }}"
       when: __backup_started.new is defined
 
+- name: Record the location for runs that omit it
+  ansible.builtin.copy:
+    content: "{{ __backup_location }}\n"
+    dest: "{{ __backup_location_file }}"
+    mode: "0600"
+  when: backup_location is truthy
+
 - name: Report the backup
   ansible.builtin.debug:
     msg: "{{ [__backup_encrypted.summary] + ([] if backup_passphrase else [__backup_passphrase_hint]) }}"
@@ -48,5 +55,5 @@
     state: pruned
     store: "{{ __backup_own_store }}"
     new: "{{ __backup_started.new }}"
-    keep: "{{ backup_keep }}"
+    keep: "{{ backup_keep | lambdafs.cluster._or_empty }}"
     keep_days: "{{ backup_keep_days }}"

@@ -7,7 +7,7 @@
     prefix: "{{ __backup_new_prefix }}"
     state_dir: "{{ __lambdafs_state_dir }}"
     generated: "{{ __backup_required_secrets }}"
-    keep: "{{ backup_keep }}"
+    keep: "{{ backup_keep | lambdafs.cluster._or_empty }}"
     keep_days: "{{ backup_keep_days }}"
   register: __backup_started
 

@@ -1,6 +1,9 @@
 ---
 # Paths on the control node. Tasks read these instead of the settings
-__backup_location: "{{ backup_location | lambdafs.cluster._local_source }}"
+__backup_location: >-
+  {{ backup_location | lambdafs.cluster._local_source or __backup_last_location or '~/lambdafs-backups' | expanduser }}
+__backup_location_file: "{{ __lambdafs_state_dir }}/backup_location"
+__backup_last_location: "{{ lookup('ansible.builtin.file', __backup_location_file) if __backup_location_file is file else '' }}"
 
 # Backups are written under the deployment's own name; backup_cluster only selects what is read
 __backup_own_store:

@@ -21,9 +21,8 @@ def test_the_small_files_are_copied_and_verified(tmp_path, monkeypatch):
         store = S3Store("s3://backups", "own", tmp_path, tmp_path / "own", "us-east-1")
         store.begin("b")
         (store.work / "znodes.gz").write_bytes(b"tree")
-        seal(
-            store, "own", plan_backup([], "b", "", 0), {"znodes": 1, "accepts_collapse": False, "ndb": {}, "parts": []}
-        )
+        new = plan_backup([], "b", "", 0) | {"keep": None}
+        seal(store, "own", new, {"znodes": 1, "accepts_collapse": False, "ndb": {}, "parts": []})
         opened = _inspect(given | {"query": "open"}, store)
         assert (opened["files"], opened["directory"]) == (["manifest.json", "znodes.gz"], str(tmp_path / "own" / "b"))
         assert (tmp_path / "own/b/znodes.gz").read_bytes() == b"tree"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from itertools import product
 from pathlib import Path
@@ -23,78 +22,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.manifest i
     verify,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.s3 import S3Store
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError, DirectoryStore
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.writing import plan_backup, prune, seal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.store import BackupError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup.writing import prune
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from moto import mock_aws
 
-NOW = 1_797_735_600
-PIECE = "BACKUP-1.tar.gz.00000"
+from tests.unit.plugins.module_utils.backup.stores import NOW, PIECE, in_directory, ndb, node_files, sha256, write
+
 SEEDED = settings(derandomize=True, max_examples=200, deadline=None)
-
-
-def sha256(content):
-    return hashlib.sha256(content).hexdigest()
-
-
-def ndb(rows=1000):
-    tables = [{"database": "db", "name": "hdfs_inodes", "rows": rows}]
-    usage = {"memory": 1, "tablespaces": {}, "replicas": 2}
-    return {"version": "8.4.8", "node_ids": [3, 4], "databases": {"db": ""}, "tables": tables, **usage}
-
-
-@pytest.fixture
-def s3(monkeypatch):
-    for name in ("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3", "AWS_PROFILE"):
-        monkeypatch.delenv(name, raising=False)
-    with mock_aws():
-        client = boto3.client("s3", region_name="us-east-1")
-        client.create_bucket(Bucket="backups")
-        yield client
-
-
-def in_directory(parent, origin):
-    directory = DirectoryStore(parent / "own", origin)
-
-    def put(_name, path, data):
-        (directory.work / path).parent.mkdir(parents=True)
-        (directory.work / path).write_bytes(data)
-
-    return directory, put
-
-
-@pytest.fixture(params=["directory", "s3"])
-def place_of(request, tmp_path):
-    """Returns the store as one origin uses it, and a function that puts a piece where a transfer would."""
-    client = request.getfixturevalue("s3") if request.param == "s3" else None
-
-    def create(origin):
-        if client:
-            store = S3Store("s3://backups/mine/", "own", tmp_path, tmp_path / "copies", "us-east-1", origin)
-            return store, lambda name, path, data: client.put_object(
-                Bucket="backups", Key=f"mine/own/{name}/{path}", Body=data
-            )
-        return in_directory(tmp_path, origin)
-
-    return create
-
-
-@pytest.fixture
-def place(place_of):
-    return place_of("")
-
-
-def write(place, now, rows=1000, stored=((3, b"rows"), (4, b"rows")), reported=(3, 4), name="", accepts=False):
-    store, put = place
-    new = plan_backup(read_catalog(store), name, "", now)
-    store.begin(new["name"])
-    (store.work / "znodes.gz").write_bytes(b"tree")
-    for node_id, data in stored:
-        put(new["name"], f"ndb/{node_id}/{PIECE}", data)
-    files = [{"name": PIECE, "size": 4, "sha256": sha256(b"rows")}]
-    parts = [{"node_id": node_id, "bytes": 9, "files": files} for node_id in reported]
-    return seal(store, "own", new, {"znodes": 2, "accepts_collapse": accepts, "ndb": ndb(rows), "parts": parts})
 
 
 def test_a_sealed_backup_is_listed_and_verifies(place):
@@ -108,9 +43,9 @@ def test_a_sealed_backup_is_listed_and_verifies(place):
 @pytest.mark.parametrize(
     ("fault", "words"),
     [
-        ({"stored": [(3, b"rows")], "reported": [3]}, "the part of data node 4 missing"),
-        ({"stored": [(3, b"rows")]}, f"ndb/4/{PIECE} missing"),
-        ({"stored": [(3, b"rows"), (4, b"ro")]}, f"ndb/4/{PIECE} truncated"),
+        ({"contents": {3: node_files(NOW, 3)}}, "the part of data node 4 missing"),
+        ({"transfer": lambda _data: None}, f"ndb/4/{PIECE} missing"),
+        ({"transfer": lambda data: data[:-1]}, f"ndb/4/{PIECE} truncated"),
     ],
 )
 def test_an_incomplete_backup_is_not_kept(place, fault, words):
@@ -122,7 +57,7 @@ def test_an_incomplete_backup_is_not_kept(place, fault, words):
 
 
 def test_damage_of_the_same_size_is_found_by_reading(place):
-    backup = write(place, NOW, stored=[(3, b"rows"), (4, b"rawr")])
+    backup = write(place, NOW, transfer=lambda data: data[::-1])
     assert verify(place[0], backup, list(backup.files)) == f"ndb/4/{PIECE} does not match SHA256SUMS"
 
 
@@ -265,7 +200,7 @@ def format_1(node_ids=(3, 4), **changes):
     manifest = json.dumps(
         {"format": 1, "cluster": "own", "time": "2026-12-20T03:00:00Z", "znodes": 0, "ndb": described}
     )
-    paths = [f"ndb/{n}/BACKUP-1/BACKUP-1.{n}.{kind}" for n in node_ids for kind in ("ctl", "Data", "log")]
+    paths = [f"ndb/{node_id}/{name}" for node_id in node_ids for name in node_files(1, node_id, threads=1)]
     sums = dict.fromkeys(paths, sha256(b"")) | {"manifest.json": sha256(manifest.encode())}
     return parse("b", format_sums(sums).encode(), manifest.encode(), dict.fromkeys(sums, 1))
 
@@ -322,7 +257,7 @@ def test_a_broken_manifest_is_a_problem_and_no_crash(manifest):
     assert parse("b", sums, manifest, {"manifest.json": 1}).problem
 
 
-def test_retention_and_the_default_restore_ignore_a_deployment_of_the_same_name(place_of):
+def test_a_deployment_of_the_same_name_neither_expires_nor_is_restored_or_skipped_by_default(place_of):
     ours, theirs = place_of("1/us-east-1/P"), place_of("1/eu-west-1/P")
     write(place_of(""), NOW)
     first = write(ours, NOW + 1)
@@ -332,7 +267,9 @@ def test_retention_and_the_default_restore_ignore_a_deployment_of_the_same_name(
     newest = write(theirs, NOW + 4, rows=10)
     assert prune(ours[0], "own", second.name, 1, 0, NOW) == [first.name]
     backups = read_catalog(ours[0])
-    assert [choose(backups, "", "own", "", place[0].origin) for place in (ours, theirs)] == [second, newest]
+    assert choose(backups, "", "own", "", theirs[0].origin) == newest
+    with pytest.raises(BackupError, match=f"{newest.name}, is from another deployment"):
+        choose(backups, "", "own", "", ours[0].origin)
     assert [line for line in describe(backups, "own") if "COLLAPSE" in line] == []
 
 
@@ -358,7 +295,8 @@ def test_backups_of_0_6_0_on_own_machines_may_be_foreign(place_of):
     first, second = write(ours, NOW + 1), write(ours, NOW + 2)
     write(theirs, NOW + 3)
     assert prune(ours[0], "own", second.name, 1, 0, NOW) == [first.name]
-    assert choose(read_catalog(ours[0]), "", "own", "", "id") == second
+    with pytest.raises(BackupError, match="is from another deployment"):
+        choose(read_catalog(ours[0]), "", "own", "", "id")
 
 
 def test_cleaning_leaves_the_running_backup_of_a_deployment_of_the_same_name(place_of):

@@ -25,13 +25,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_loading 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.part_saving import SavedPart
 
 DATA = random.Random(1).randbytes(50_000)  # noqa: S311
+FILES = [f"BACKUP-7/BACKUP-7-PART-1-OF-1/BACKUP-7{ending}" for ending in ("-0.3.Data", ".3.ctl", ".3.log")]
+ROWS = FILES[0]
 
 
 def written(tmp_path, data=DATA):
     source = tmp_path / "BACKUP-7"
-    (source / "PART-1").mkdir(parents=True)
-    (source / "PART-1" / "x.Data").write_bytes(data)
-    (source / "x.ctl").write_bytes(b"control")
+    (tmp_path / ROWS).parent.mkdir(parents=True)
+    for name, content in zip(FILES, (data, b"control", b""), strict=True):
+        (tmp_path / name).write_bytes(content)
     return source
 
 
@@ -43,9 +45,9 @@ def test_the_pieces_unpack_by_our_code_and_by_tar(tmp_path):
     found = packed(tmp_path)
     pieces = sorted((tmp_path / "packed").iterdir())
     assert ([file["name"] for file in found["files"]], found["bytes"]) == ([path.name for path in pieces], 50_007)
-    assert len(pieces) == 8
+    assert (len(pieces), found["contents"]) == (8, FILES)
     unpack(pieces, tmp_path / "ours", no_progress)
-    assert (tmp_path / "ours/BACKUP-7/PART-1/x.Data").read_bytes() == DATA
+    assert (tmp_path / "ours" / ROWS).read_bytes() == DATA
     joined = b"".join(path.read_bytes() for path in pieces)
     assert subprocess.run(["tar", "-xzO"], input=joined, capture_output=True, check=True).stdout == DATA + b"control"
 
@@ -59,7 +61,7 @@ def test_packing_needs_little_more_disk_than_the_part_even_if_it_does_not_compre
     pack(written(tmp_path, data), tmp_path / "packed", measure, 2**20)
     assert len(data) < max(used) < 1.1 * len(data)
     unpack(sorted((tmp_path / "packed").iterdir()), tmp_path / "out", no_progress)
-    assert (tmp_path / "out/BACKUP-7/PART-1/x.Data").read_bytes() == data
+    assert (tmp_path / "out" / ROWS).read_bytes() == data
 
 
 def test_a_part_is_packed_once_and_never_from_leftovers_of_an_interruption(tmp_path):
@@ -79,7 +81,7 @@ def test_a_part_is_packed_once_and_never_from_leftovers_of_an_interruption(tmp_p
 def test_memory_does_not_grow_with_the_part(tmp_path):
     def peak(directory, size):
         directory.mkdir()
-        with (written(directory) / "PART-1/x.Data").open("wb") as file:
+        with (written(directory).parent / ROWS).open("wb") as file:
             file.truncate(size)
         tracemalloc.start()
         pack(directory / "BACKUP-7", directory / "packed", no_progress)
@@ -127,11 +129,21 @@ def test_staging_resumes_and_verifies(tmp_path, share):
         (tmp_path / "slice").write_bytes(half)
         parts.receive(files[0]["name"], tmp_path / "slice", offset)
     parts.stage(no_progress)
-    assert (tmp_path / "BACKUP/restore/BACKUP-7/ndb/3/BACKUP-7/PART-1/x.Data").read_bytes() == DATA
+    assert (tmp_path / "BACKUP/restore/BACKUP-7/ndb/3" / ROWS).read_bytes() == DATA
     parts.receive(files[2]["name"], sources[1], 0)
     with pytest.raises(PartError, match="does not match SHA256SUMS"):
         parts.stage(no_progress)
     assert parts.prepare(0) == {files[2]["name"]: 0}
+
+
+def test_staging_rejects_the_part_of_another_node(tmp_path):
+    files = [{**file, "name": f"ndb/4/{file['name']}"} for file in packed(tmp_path)["files"]]
+    parts = StagedParts(tmp_path, 7, files)
+    parts.prepare(0)
+    for file, source in zip(files, sorted((tmp_path / "packed").iterdir()), strict=True):
+        parts.receive(file["name"], source, 0)
+    with pytest.raises(PartError, match="data node 4 has the files of data node 3"):
+        parts.stage(no_progress)
 
 
 def test_only_staged_parts_are_removed(tmp_path, share):
