@@ -82,11 +82,11 @@ def _measure(site: Site, backup_id: int) -> dict[str, Figures]:
 
     found = {"backup, bare": _timed(bare_backup)}
     places = {"directory": f"backup_location={site.state_root}/backups", "S3": "backup_location=s3://bench"}
-    for name, place in places.items():
-        found[f"backup, {name}"] = _play(site, BACKUP, "-e", place)
     found["backup, directory, no checksums"] = _play(
         site, BACKUP, "-e", places["directory"], "-e", "backup_checksums=false backup_name=" + str(backup_id)
     )
+    for name, place in places.items():
+        found[f"backup, {name}"] = _play(site, BACKUP, "-e", place)
     site.play(RESTORE, "--tags", "drill", "-e", places["directory"]).succeeded()  # installs ndb_restore
     sql(site, f"TRUNCATE {TABLE}")
     with ThreadPoolExecutor() as pool:

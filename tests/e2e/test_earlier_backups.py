@@ -1,4 +1,4 @@
-"""The backups of the formats 1 and 2 restore, from a directory and from S3."""
+"""The backups of earlier releases, in the formats 1 to 3, verify and restore, from a directory and from S3."""
 
 from __future__ import annotations
 
@@ -24,12 +24,14 @@ def site(deployed) -> Site:
     return site
 
 
-@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba"])
+@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba", "c6f01049"])
 def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
     released = releases.checked_out(site, commit, tmp_path / "released")
     directory = ("-e", f"backup_location={tmp_path}/backups")
     released.play(BACKUP, *directory).succeeded()
     in_s3(released, commit, BACKUP).succeeded()
+    site.play(BACKUP, "--tags", "verify", *directory).succeeded()
+    in_s3(site, commit, BACKUP, "--tags", "verify").succeeded()
     insert(site, "second", 7)
     site.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs", *QUICK, *directory).succeeded()
     assert rows(site) == ROWS

@@ -24,6 +24,7 @@ from tests.e2e.services.backups import (
     follow_advice,
     insert,
     rows,
+    stored,
 )
 from tests.e2e.services.database import MANAGER, sql
 
@@ -46,10 +47,15 @@ def site(deployed) -> Site:
     return site
 
 
+def saved(site: Site) -> tuple[str, str]:
+    """The option that selects the backup of 500 rows, which the safety backups follow."""
+    return "-e", f"backup_name={stored(site)[0].name}"
+
+
 def broken(site: Site, task: Task, vm: str) -> Result:
     """A restore that is killed at the task, or loses the VM there."""
     fault: Fault = (lambda _pid: unreachable(site, vm)) if vm else killed
-    return play_with_fault(site, task, fault, RESTORE, *CONFIRMED, *SHORT_TIMEOUT).failed()
+    return play_with_fault(site, task, fault, RESTORE, *saved(site), *CONFIRMED, *SHORT_TIMEOUT).failed()
 
 
 def assert_untouched(site: Site) -> None:
@@ -71,7 +77,9 @@ def staged_parts(site: Site) -> list[str]:
 )
 def test_a_full_disk_ends_the_restore_before_the_drop(site: Site, task: Task, name: str) -> None:
     """Too full for the parts, or for the safety backup."""
-    result = play_with_fault(site, task, lambda _pid: small_disk(site, NODE, PARTS, "64k"), RESTORE, *CONFIRMED)
+    result = play_with_fault(
+        site, task, lambda _pid: small_disk(site, NODE, PARTS, "64k"), RESTORE, *saved(site), *CONFIRMED
+    )
     assert "ansible-playbook" not in result.failed(name, "MiB").errors, "there is nothing to recover"
     assert_untouched(site)
 
@@ -79,7 +87,7 @@ def test_a_full_disk_ends_the_restore_before_the_drop(site: Site, task: Task, na
 def test_an_ndb_restore_that_cannot_run_ends_the_restore_before_the_drop(site: Site) -> None:
     node, program = site.instance(NODE), "/usr/bin/ndb_restore"
     site.ssh(node, f"sudo chmod a-x {program}")
-    result = site.play(RESTORE, *CONFIRMED)
+    result = site.play(RESTORE, *saved(site), *CONFIRMED)
     site.ssh(node, f"sudo chmod a+x {program}")
     result.failed(NODE, "ndb_restore")
     assert_untouched(site)
@@ -132,7 +140,7 @@ def test_after_a_killed_restore_other_playbooks_stop_with_its_command_also_after
     backup_name = re.findall(r"backup_name=\S+", command)[-1]
     for arguments in (["site.yml"], ["site.yml", "--tags", "driver"], ["playbooks/scale.yml"]):
         assert backup_name in advised_command(site.play(*arguments).rejected("restore.yml"))
-    site.play(RESTORE).rejected("confirm_restore")
+    site.play(RESTORE, *saved(site)).rejected("confirm_restore")
     (unfinished,) = site.report()["unfinished"]
     assert backup_name in unfinished["command"]
 
@@ -151,11 +159,11 @@ def test_check_mode_during_a_restore_does_not_touch_its_files(site: Site) -> Non
 
     def check(pid: int) -> AbstractContextManager[None]:
         before = staged()
-        site.play(RESTORE, "--check", *CONFIRMED).succeeded()
+        site.play(RESTORE, "--check", *saved(site), *CONFIRMED).succeeded()
         assert staged() == before != ""
         return killed(pid)
 
-    play_with_fault(site, Task("Find the znodes that would be replaced"), check, RESTORE, *CONFIRMED)
+    play_with_fault(site, Task("Find the znodes that would be replaced"), check, RESTORE, *saved(site), *CONFIRMED)
     assert_untouched(site)
 
 
@@ -167,7 +175,8 @@ def test_a_fault_after_the_marker_is_removed_also_prints_the_command(site: Site)
 
 
 def test_a_successful_restore_prints_the_command_that_undoes_it(site: Site) -> None:
-    result = site.play(RESTORE, *CONFIRMED).succeeded()
+    site.play(RESTORE, *CONFIRMED).rejected(f"backup_name={stored(site, 'before-restore-*')[-1].name}")
+    result = site.play(RESTORE, *saved(site), *CONFIRMED).succeeded()
     assert rows(site) == 500
     follow_advice(site, advised_command(result), "-e", "backup_before_restore=false").succeeded()
     assert_untouched(site)
