@@ -389,7 +389,7 @@ def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty
     assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (empty_site[1], [])
     assert [name for name in ("openwhisk", "kubeconfig") if (site.state / name).exists()] == []
     verified = site.shell("ansible-playbook playbooks/backup.yml --tags verify").succeeded()
-    assert stored(site)[-1].name in verified.text
+    assert max(stored(site, "*"), key=lambda backup: backup.name.removeprefix("before-restore-")).name in verified.text
     assert (site.state / "backup_passphrase").exists()
 
 

@@ -526,7 +526,8 @@ def test_a_takeover_names_a_connected_stranger_and_then_serves_none(user, strang
 def test_the_backup_on_a_host_restores_the_file_systems(user):
     shutil.rmtree(user.home / "lambdafs-backups")
     podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
-    user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
+    regular = max((user.home / "lambdafs-backups/lambdafs").glob("2*"))  # a safety backup is newer
+    user.play(f"playbooks/restore.yml -e confirm_restore=lambdafs -e backup_name={regular.name}").succeeded()
     assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)
 
 

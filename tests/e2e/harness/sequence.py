@@ -177,14 +177,19 @@ class Sequence:
         def check() -> None:
             assert sql(self.site, "SHOW DATABASES LIKE 'drill%'") == []
 
-        return Step("ansible-playbook playbooks/restore.yml --tags drill", 87, check)
+        return Step(f"ansible-playbook playbooks/restore.yml --tags drill {self._last_backup()}", 87, check)
 
     def _restore(self) -> Step:
         def check() -> None:
             later = self.writers.rows.count() - self.backups[stored(self.site)[-1].name][1]
             assert self.writers.rows.lost() >= later
 
-        return Step(f"ansible-playbook playbooks/restore.yml -e confirm_restore={CLUSTER}", 160, check)
+        options = f"-e confirm_restore={CLUSTER} {self._last_backup()}"
+        return Step(f"ansible-playbook playbooks/restore.yml {options}", 160, check)
+
+    def _last_backup(self) -> str:
+        """The option that selects the last regular backup, which a safety backup may follow."""
+        return f"-e backup_name={stored(self.site)[-1].name}"
 
     def _resize(self) -> Step:
         tier, component = self.chance.choice(sorted(_TIERS.items()))
