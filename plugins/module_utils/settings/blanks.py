@@ -15,7 +15,6 @@ _OPTIONAL = frozenset(
         "awx_nightly_backup",
         "awx_nightly_verify",
         "backup_confirm_restore",
-        "backup_keep",
         "backup_passphrase",
         "driver_vm_ndb_password",
         "driver_vm_openwhisk_api_host",

@@ -9,7 +9,7 @@ backup_name: ""
 backup_passphrase: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_BACKUP_PASSPHRASE') }}"
 
 # Retention
-backup_keep: null
+backup_keep: ""
 backup_keep_days: 0
 backup_accept_collapse: false
 

@@ -41,11 +41,11 @@ argument_specs:
             because other users can read the command line.
           - If empty, one is generated once and stored as backup_passphrase in C(lambdafs_state_dir).
       backup_keep:
-        type: int
-        default: null
+        type: raw
+        default: ""
         description:
           - Number of backups to retain; 0 retains all.
-          - If omitted, the number that was last set, which each backup records, but at least 7.
+          - If empty, the number that was last set, which each backup records, but at least 7.
       backup_keep_days:
         type: int
         default: 0
