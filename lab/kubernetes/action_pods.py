@@ -158,6 +158,6 @@ def _configuration(api: Api, namespace: str, pod: Object) -> dict[str, bytes]:
     """The files of a pod's Secret, or else those of its image, for which the lab's first chart mounts a directory."""
     if "volumes" not in pod["spec"]:
         return {file.name: file.read_bytes() for file in Path(os.environ[NAMENODE_DIRECTORY]).iterdir()}
-    (volume,) = pod["spec"]["volumes"]
+    (volume,) = (one for one in pod["spec"]["volumes"] if "secret" in one)
     secret = api.request("GET", path_of("api/v1/secrets", namespace, volume["secret"]["secretName"]))
     return {name: base64.b64decode(content) for name, content in secret["data"].items()}

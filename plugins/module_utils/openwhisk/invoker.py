@@ -17,6 +17,9 @@ FILES = {
     "ndb-config.properties": "/metadata-dal/ndb-config.properties",
 }
 """Key in the Secret → path at which a NameNode's image reads the file."""
+_MESSAGES = "namenode-messages"
+# λFS's runtime has /conf on its class path
+_MESSAGES_DIRECTORY = "/conf/com/mysql/clusterj/core"
 ACTION_CONTAINER = "user-action"
 """The name of an action's container. The invoker completes the container of this name in the pod template."""
 CPU_STEPS = 10
@@ -61,12 +64,30 @@ def pod_template(release: str, *, pinned: bool = False) -> dict[str, Any]:
     mounts = [
         {"name": CONFIGURATION, "mountPath": path, "subPath": key, "readOnly": True} for key, path in FILES.items()
     ]
-    volume = {"name": CONFIGURATION, "secret": {"secretName": f"{release}-{CONFIGURATION}"}}
+    mounts.append({"name": _MESSAGES, "mountPath": _MESSAGES_DIRECTORY, "readOnly": True})
+    volumes = [
+        {"name": CONFIGURATION, "secret": {"secretName": f"{release}-{CONFIGURATION}"}},
+        {"name": _MESSAGES, "configMap": {"name": f"{release}-{_MESSAGES}"}},
+    ]
     policy = "IfNotPresent" if pinned else "Always"
     # The invoker replaces the template's `env`, but keeps its `envFrom`
     variables = [{"secretRef": {"name": f"{release}-{ENVIRONMENT}", "optional": True}}]
     container = {"name": ACTION_CONTAINER, "imagePullPolicy": policy, "volumeMounts": mounts, "envFrom": variables}
-    return {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container], "volumes": [volume]}}
+    return {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container], "volumes": volumes}}
+
+
+def namenode_messages(release: str) -> dict[str, Any]:
+    """Return the ConfigMap that replaces the message of ClusterJ for a failed connection to NDB.
+
+    The original lists all properties, including the database password, and λFS logs it as an error. Java prefers the
+    messages for its language, which is English in the image, and takes the others from ClusterJ.
+    """
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": f"{release}-{_MESSAGES}", "labels": {"release": release}},
+        "data": {"Bundle_en.properties": "ERR_Connecting=Error getting connection to cluster\n"},
+    }
 
 
 def _cpu_scaling(memory_mb: int, millicpus: int) -> dict[str, str]:

@@ -11,7 +11,8 @@
     origin: "{{ _eks_openwhisk_git.after | default('') }}"
     json_files: "{{ __eks_openwhisk_json_files }}"
     objects: >-
-      {{ ([__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [])
+      {{ [lambdafs_openwhisk_release | lambdafs.cluster._namenode_messages]
+         + ([__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [])
          + ([__eks_openwhisk_log_keeper] if eks_openwhisk_kept_logs_mb | int > 0 else []) }}
     # The chart cannot disable its install-packages Job, which needs GitHub and npm. Only event providers need those packages
     skip_templates: >-

@@ -8,7 +8,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import FILES, pod_template
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import (
+    FILES,
+    namenode_messages,
+    pod_template,
+)
 
 from lab.kubernetes import action_pods, pod_files
 
@@ -23,7 +27,7 @@ def pod(template: object) -> dict[str, Any]:
 def test_namenodes_find_the_files_of_the_secret(tmp_path: Path) -> None:
     data = {name: base64.b64encode(name.encode()).decode() for name in FILES}
     made = pod(pod_template("r"))
-    secrets = {"r-namenode-config": {"kind": "Secret", "data": data}}
+    secrets = {"r-namenode-config": {"kind": "Secret", "data": data}, "r-namenode-messages": namenode_messages("r")}
     placed = pod_files.prepare(made, tmp_path, tmp_path, lambda _, name: secrets.get(name))
     found = Path(action_pods.variables(made["spec"]["containers"][0], placed)["LAMBDAFS_NAMENODE_CONF"])
     assert {path.name: path.read_text(encoding="utf-8") for path in found.iterdir()} == {name: name for name in FILES}

@@ -11,6 +11,7 @@ import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import (
     FILES,
     invoker_options,
+    namenode_messages,
     pod_template,
 )
 
@@ -48,9 +49,19 @@ def test_couchdb_keeps_no_successful_request_of_lambdafs() -> None:
 
 def test_the_template_puts_the_releases_secret_where_the_image_reads_it() -> None:
     spec = pod_template("other")["spec"]
-    assert spec["volumes"] == [{"name": "namenode-config", "secret": {"secretName": "other-namenode-config"}}]
-    assert {mount["mountPath"] for mount in spec["containers"][0]["volumeMounts"]} == set(NAMENODE_FILES)
+    assert spec["volumes"][0] == {"name": "namenode-config", "secret": {"secretName": "other-namenode-config"}}
+    mounts = spec["containers"][0]["volumeMounts"]
+    assert {mount["mountPath"] for mount in mounts if mount["name"] == "namenode-config"} == set(NAMENODE_FILES)
     assert set(FILES.values()) == set(NAMENODE_FILES)
+
+
+def test_a_failed_connection_to_ndb_is_reported_without_the_properties() -> None:
+    spec, messages = pod_template("other")["spec"], namenode_messages("other")
+    (volume,) = (one for one in spec["volumes"] if one.get("configMap") == {"name": messages["metadata"]["name"]})
+    (mount,) = (one for one in spec["containers"][0]["volumeMounts"] if one["name"] == volume["name"])
+    ((name, text),) = messages["data"].items()
+    assert f"{mount['mountPath']}/{name}" == "/conf/com/mysql/clusterj/core/Bundle_en.properties"
+    assert text.startswith("ERR_Connecting=") and "{0}" not in text
 
 
 @pytest.mark.parametrize(
