@@ -93,6 +93,7 @@ from ..module_utils.openwhisk.client_files import openwhisk_client_files
 from ..module_utils.openwhisk.foreign_cluster import foreign_cluster_problems
 from ..module_utils.openwhisk.identity import creator_annotation
 from ..module_utils.openwhisk.image_digests import image_digests, is_pinned
+from ..module_utils.openwhisk.invoker import namenode_messages
 from ..module_utils.openwhisk.invoker_nodes import invoker_nodes
 from ..module_utils.openwhisk.keys import installed_keys, select_keys
 from ..module_utils.openwhisk.limits import limit_changes
@@ -241,6 +242,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     mgmd_steps,
     missing_hosts,
     missing_requirements,
+    namenode_messages,
     ndb_api_slots,
     ndb_known_files,
     ndb_node_problems,
