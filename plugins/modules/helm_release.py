@@ -18,7 +18,8 @@ description:
   - It watches the objects whose label C(release) is the name of the release. A lasting crash loop, an image that the
     registry refuses, a failed Job, or a load balancer, volume or pod that is refused ends the wait early. An outdated
     pod that is not ready is deleted, because it would block the rolling update of its StatefulSet.
-  - In OpenWhisk's chart, nginx answers 404 on the routes of the API gateway, which check no key.
+  - In OpenWhisk's chart, nginx answers 404 on the routes of the API gateway, which check no key. CouchDB, if it has a
+    volume, does not log requests, whose URLs hold API keys. The Job that initializes it does not log its password.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.
@@ -250,6 +251,7 @@ from ..module_utils.helm.chart import (
 )
 from ..module_utils.helm.client import Helm, HelmError, Target
 from ..module_utils.helm.cluster import KubernetesCluster
+from ..module_utils.helm.couchdb_logs import hide_couchdb_secrets
 from ..module_utils.helm.gateway_routes import close_gateway_routes
 from ..module_utils.helm.images import Source
 from ..module_utils.helm.manifest import Replacement
@@ -337,6 +339,7 @@ def run(module: AnsibleModule) -> Outcome:
                 "eks_openwhisk_chart publishes no plain HTTP port"
             )
         close_gateway_routes(chart)
+        hide_couchdb_secrets(chart)
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
