@@ -185,7 +185,7 @@ class Containers:
             "-Dfile.encoding=UTF-8",
             "-Djava.library.path=/native/",
             "-Dlog4j.configuration=file:/conf/log4j.properties",
-            "-Dhadoop.root.logger=INFO,console",
+            "-Dhadoop.root.logger=DEBUG,console",
             "-jar",
             "/runtime.jar",
         ]

@@ -149,7 +149,7 @@ class LambdaCaller:
             "tcpEnabled": self._server is not None,
             "udpEnabled": False,
             "CONSISTENCY_PROTOCOL_ENABLED": True,
-            "LOG_LEVEL": "INFO",
+            "LOG_LEVEL": 0,
             "BENCHMARK_MODE": False,
         }
         answer = self._web.invoke(deployment, value)

@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 import os
 import threading
+from collections import defaultdict
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from pathlib import Path
@@ -21,6 +22,7 @@ from lab.hadoop import behavior, configuration
 from lab.hadoop.action_containers import ActionFailed, Containers
 from lab.hadoop.archives import NAMENODE_IMAGE
 from lab.hadoop.errors import HadoopError
+from lab.hadoop.log import RootLogger
 from lab.hadoop.membership import EXPIRY_SECONDS
 from lab.hadoop.namenode import NameNodes
 from lab.kubernetes import action_pods, node_logs, pki
@@ -114,6 +116,7 @@ class Pods:
     def _stop_deleted(self) -> None:
         for container in self._pools.remove_deleted():
             _workers.kill(container.directory)
+            _loggers.pop(container.directory, None)
             if not self._pools.runs(container.action) and (real := containers()):
                 real.stop(container.action)
 
@@ -140,6 +143,7 @@ def _image_of(kind: str) -> str:
 
 
 _workers = Workers()
+_loggers: defaultdict[Path, RootLogger] = defaultdict(RootLogger)
 _pods: dict[Path, Pods] = {}
 _PODS_LOCK = threading.Lock()
 
@@ -189,6 +193,8 @@ def _run(invocation: Invocation, cluster: str | None, conf: Path | None) -> dict
         return real.invoke(invocation, conf, node_logs.of_pod(Path(cluster), conf.name) if cluster and conf else [])
     if cluster and conf:
         _start_runtime(invocation, Path(cluster), conf)
+        for line in _loggers[conf].log_invocation(invocation.parameters):
+            node_logs.append(Path(cluster), conf.name, line)
     try:
         namenodes = _workers.current(conf)
         if "TERMINATE" in invocation.parameters and cluster and conf:
