@@ -33,12 +33,15 @@ _WAIT_FOR = "wait-for-"
 
 @dataclass(frozen=True)
 class Start:
-    """What a pod found when it started: the UIDs of etcd's pod and of the controller's Service, and the database."""
+    """What a pod found when it started: the UIDs of etcd's pod and the controller's Service, and the database.
+
+    `queue` is the configuration of the queue, for nginx.
+    """
 
     etcd: str
     service: str
     has_database: bool
-    passes_key: bool = False
+    queue: str = ""
 
 
 def component_of(pod: Object) -> str:
@@ -98,14 +101,14 @@ class OpenWhisk:
                 if volume is None:
                     continue
                 couchdb.wipe_and_initialize(volume)
-            self._starts[_uid(pod)] = replace(now, passes_key=component_of(pod) == "nginx" and self._passes_key(pod))
+            self._starts[_uid(pod)] = replace(now, queue=self._queue(pod) if component_of(pod) == "nginx" else "")
         self._stop_action_pods(live, directories)
         self._publish([pod for pod in own if _uid(pod) in self._starts], now, volume is not None)
 
-    def _passes_key(self, nginx: Object) -> bool:
+    def _queue(self, nginx: Object) -> str:
         name = f"{nginx['metadata']['labels']['release']}-queue"
         found = self._api.get(path_of("api/v1/configmaps", nginx["metadata"]["namespace"], name))
-        return f"set-header {web.KEY} " in (found["data"]["haproxy.cfg"] if found else "")
+        return found["data"]["haproxy.cfg"] if found else ""
 
     def _controller_service(self, pods: list[Object]) -> str:
         for pod in pods:
@@ -162,7 +165,8 @@ class OpenWhisk:
             has_scheduler=not uses_etcd or all(start.etcd == now.etcd for _, start in of("controller", "scheduler")),
             has_route=any(start.service == now.service != "" for _, start in of("nginx")),
             admitted={action: count for pod, _ in of("nginx") for action, count in _admitted(pod).items()},
-            passes_key=any(start.passes_key for _, start in of("nginx")),
+            passes_key=any(f"set-header {web.KEY} " in start.queue for _, start in of("nginx")),
+            hides_key=any(f"add-header {web.KEY} " in start.queue for _, start in of("nginx")),
         )
         if state != self._published:
             state.save(self._directory)

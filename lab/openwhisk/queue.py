@@ -46,9 +46,15 @@ def count_wait(cluster: Path, seconds: float) -> None:
 
 
 def pass_key(state: ReleaseState, request: Request) -> None:
-    """Copy a request's key to the header that OpenWhisk reads, if the queue's configuration does so."""
-    if state.passes_key and request.path[2:5] == ["web", "whisk.system", "default"] and KEY not in request.headers:
+    """Move a request's key to the header that OpenWhisk reads, and hide it, if the queue's configuration does so."""
+    if not state.passes_key or request.path[2:5] != ["web", "whisk.system", "default"]:
+        return
+    if KEY not in request.headers:
         request.headers[KEY] = request.headers.get("Authorization", "")
+    if request.path[5:] and split_name(request.path[5])[0] in state.admitted:
+        del request.headers["Authorization"]
+        if state.hides_key:
+            request.headers[KEY] = "hidden"  # adds a second header
 
 
 @contextmanager

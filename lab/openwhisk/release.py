@@ -38,6 +38,7 @@ class ReleaseState:
         has_route: whether nginx has the current address of the controller's Service.
         admitted: for each action that has a queue, how many of its requests reach the controller at a time.
         passes_key: whether the queue copies the header Authorization to X-Require-Whisk-Auth.
+        hides_key: whether it then adds a second such header without the key.
     """
 
     endpoint: str
@@ -48,6 +49,7 @@ class ReleaseState:
     has_route: bool
     admitted: dict[str, int] = field(default_factory=dict)
     passes_key: bool = False
+    hides_key: bool = False
 
     @classmethod
     def load(cls, cluster: Path) -> ReleaseState:

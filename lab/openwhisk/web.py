@@ -27,7 +27,7 @@ def split_name(name: str) -> tuple[str, str]:
 def check_access(action: Mapping[str, Any], request: Request, authenticate: Callable[[Request], str]) -> None:
     """Raise 404 unless it is a web action, and 401 if a request other than OPTIONS lacks the action's secret.
 
-    With the secret `true`, any key will do that `authenticate` accepts.
+    Of headers with the same name, the first counts. With the secret `true`, any key will do that `authenticate` accepts.
     """
     annotations = actions.mapping(action["annotations"])
     if annotations.get("web-export") is not True:
@@ -66,7 +66,7 @@ def payload(request: Request) -> dict[str, Any]:
 
 
 def platform_parameters(request: Request, path: str) -> dict[str, Any]:
-    """The parameters that the platform adds."""
+    """The parameters that the platform adds. Of headers with the same name, the action gets the last."""
     headers = {name.lower(): value for name, value in request.headers.items()}
     return {"__ow_method": request.method.lower(), "__ow_headers": headers, "__ow_path": path}
 

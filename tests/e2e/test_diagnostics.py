@@ -12,6 +12,8 @@ from contextlib import contextmanager
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.common.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_invocation import Caller, body_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.haproxy import WEB_ACTIONS
 
 from lab.kubernetes import node_logs
 from tests.e2e.harness.faults import unreachable
@@ -131,6 +133,15 @@ def test_a_benchmark_stores_the_namenode_logs_of_its_run(site, platform, command
     pods = {pod["metadata"]["name"] for pod in platform.kubectl("get", "pods", ACTION_PODS)["items"]}
     assert logs and set(logs) <= ({hopsfs_namenode(site)} if "hopsfs" in command else pods)
     assert "before-the-benchmark" not in "".join(logs.values())
+
+
+def test_no_namenode_logs_the_key_even_at_the_debug_level(site, platform):
+    value = json.loads(body_of("at-debug-level", Caller("", 0)))["value"] | {"LOG_LEVEL": 1}
+    platform.send("POST", f"{WEB_ACTIONS}namenode0", {"value": value})
+    files = site.state.parents[1].glob("*/*/nodes/*/var/log/**/*.log")
+    logs = "".join(path.read_text(encoding="utf-8") for path in files)
+    assert "at-debug-level" in logs and "x-require-whisk-auth" in logs
+    assert platform.keys["namenode"].rpartition(":")[2] not in logs
 
 
 def test_no_run_so_far_has_left_a_secret(site):

@@ -15,6 +15,8 @@ from typing import Any
 CLIENT_NAME = "lambdafs.cluster probe"
 # This operation only makes a NameNode start and connect to the client
 PREWARM = "prewarm"
+# λFS's number for INFO. The image starts at DEBUG, where a NameNode logs the headers of each request
+_LOG_LEVEL = 0
 # In a serialized Java exception, runs of printable characters are its class, message and stack
 _READABLE = re.compile(rb"[ -~]{6,}")
 _READABLE_SHOWN = 3
@@ -33,7 +35,7 @@ def body_of(request_id: str, caller: Caller, operation: str = PREWARM) -> bytes:
     """The JSON of one request.
 
     λFS sends requests in batches keyed by ID. Earlier releases expected a single request next to the common fields. The
-    body has both forms. The log level is omitted because its type differs between them.
+    body has both forms.
     """
     request = {
         "op": operation,
@@ -52,6 +54,7 @@ def body_of(request_id: str, caller: Caller, operation: str = PREWARM) -> bytes:
         "udpEnabled": False,
         "CONSISTENCY_PROTOCOL_ENABLED": True,
         "BENCHMARK_MODE": False,
+        "LOG_LEVEL": _LOG_LEVEL,
         "debugNdb": False,
     }
     return json.dumps({"value": {**request, **common, "BATCH": {request_id: request}}}).encode()

@@ -103,6 +103,8 @@ defaults deployment from forwarding
     http-request track-sc0 req.hdr({_NUMBER}) table namenodes
     http-request set-header {_ARRIVAL} %[date(0,ms)]
     http-request del-header Authorization
+    # OpenWhisk checks the first header of a name, but gives an action the last. λFS logs its arguments
+    http-request add-header {_KEY} hidden
 """
 _RUNNING_DEFAULTS = f"""
 defaults running from common

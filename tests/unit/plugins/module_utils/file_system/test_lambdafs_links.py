@@ -31,6 +31,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambd
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address, Node, View
 
+from lab.hadoop.log import RootLogger
+
 DATABASE = DatabaseConfig("/c/ndb.properties", "m:1186", "d", "10.0.0.7", 3306, "hops", "s3cret")
 MANAGER = Address("10.0.0.1")
 
@@ -133,6 +135,12 @@ def test_a_request_has_both_forms() -> None:
     assert value["BATCH"]["r1"]["op"] == value["op"] == "prewarm"
     assert (value["clientInternalIp"], value["TCP_PORT"], value["tcpEnabled"]) == ("10.0.0.9", [6001], True)
     assert json.loads(body_of("r1", Caller("10.0.0.9", 0)))["value"]["TCP_PORT"] == []
+
+
+def test_a_request_sets_the_log_level_at_which_a_namenode_omits_its_headers() -> None:
+    arguments = json.loads(body_of("r1", Caller("10.0.0.9", 0))) | {"__ow_headers": {"authorization": "Basic key"}}
+    assert "Basic key" in "".join(RootLogger().log_invocation({**arguments, "value": {}}))
+    assert RootLogger().log_invocation(arguments) == []
 
 
 def test_a_batch_response_and_a_single_response_are_accepted() -> None:

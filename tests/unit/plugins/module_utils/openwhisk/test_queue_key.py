@@ -6,6 +6,8 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Access, Client, Pieces, Refused
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deployment import key_annotations
 
+from lab.openwhisk import web
+from lab.openwhisk.request import Request
 from tests.unit.plugins.module_utils.openwhisk import test_queue_proxies
 from tests.unit.plugins.module_utils.openwhisk.test_queue_proxies import CLOSED, status_of
 from tests.unit.proxies import JSON, WEB
@@ -48,6 +50,13 @@ def test_only_the_key_runs_a_request_and_a_refusal_is_no_status(running, control
     assert [post(running.port, headers) for headers in given] == [CLOSED, CLOSED, 200]
     assert controller.invocations == ["namenode1"]
     assert [headers["Authorization"] for headers in seen] == [None] * 3, "a refused request is not repeated"
+
+
+@pytest.mark.parametrize("header", ["Authorization", HEADER])
+def test_the_key_is_not_among_the_arguments_of_a_namenode(running, seen, header):
+    assert post(running.port, {header: f"Basic {KEY}"}) == 200
+    (headers,) = seen
+    assert KEY not in str(web.platform_parameters(Request("POST", [], {}, headers, 0, bytearray), ""))
 
 
 def test_a_probe_sends_the_key_and_sees_a_refusal(running, seen):
