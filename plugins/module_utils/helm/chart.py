@@ -86,10 +86,14 @@ def with_images(chart: Path, files: Sequence[JsonFile], values: Mapping[str, Any
         path = chart / file.name
         content = runtimes_from(source, json.loads(path.read_text(encoding="utf-8")))
         path.write_text(json.dumps(content, sort_keys=True), encoding="utf-8")
-    defaults = chart / "values.yaml"
-    own = yaml_load(defaults.read_text(encoding="utf-8")) if defaults.is_file() else None
-    complete = merged(own or {}, values)
+    complete = merged(default_values(chart), values)
     return merged(values, values_from(source, complete), _with_credentials(chart, complete, source))
+
+
+def default_values(chart: Path) -> Mapping[str, Any]:
+    """The chart's own values."""
+    path = chart / "values.yaml"
+    return (yaml_load(path.read_text(encoding="utf-8")) if path.is_file() else None) or {}
 
 
 def _with_credentials(chart: Path, values: Mapping[str, Any], source: Source) -> dict[str, Any]:
@@ -108,12 +112,12 @@ def _with_credentials(chart: Path, values: Mapping[str, Any], source: Source) ->
     return {"docker": {"registry": {"name": prefix or credentials.server}}}
 
 
-def add_objects(chart: Path, objects: Sequence[Mapping[str, Any]]) -> None:
-    """Add Kubernetes objects to a staged chart."""
+def add_objects(chart: Path, objects: Sequence[Mapping[str, Any]], prefix: str = "added") -> None:
+    """Add Kubernetes objects to a staged chart, in files whose names begin with the prefix."""
     for number, item in enumerate(objects):
         folder = chart / "templates"
         folder.mkdir(exist_ok=True)
-        (folder / f"added-{number}.yaml").write_text(json.dumps(item, sort_keys=True), encoding="utf-8")
+        (folder / f"{prefix}-{number}.yaml").write_text(json.dumps(item, sort_keys=True), encoding="utf-8")
 
 
 def remove_templates(chart: Path, names: Sequence[str]) -> None:

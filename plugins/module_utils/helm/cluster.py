@@ -101,6 +101,11 @@ class KubernetesCluster:
         kinds = ("Deployment", "PersistentVolumeClaim", "StatefulSet")
         return any(self._read(kind, name) is not None for kind, name in by_key(parse(manifest)) if kind in kinds)
 
+    def keeps_claim(self, name: str) -> bool:
+        """See `Cluster`."""
+        claim = self._read("PersistentVolumeClaim", name)
+        return claim is not None and not claim.metadata.deletion_timestamp
+
     def forget_revision(self, number: int) -> None:
         """See `Cluster`; Helm keeps each revision in a secret of this name."""
         self._request(self._core.delete_namespaced_secret, f"sh.helm.release.v1.{self._target.release}.v{number}")

@@ -30,6 +30,8 @@ CHANGEABLE = {
     },
 }
 SELECTING_KINDS = {"DaemonSet", "Deployment"}
+# Ends of the names of claims whose content OpenWhisk rebuilds: pending invocations, registrations and a provider's log
+_DISPOSABLE = ("-alarmprovider-pvc", "-etcd-pvc", "-kafka-pvc", "-zookeeper-pvc-data", "-zookeeper-pvc-datalog")
 _INTERNAL = "service.beta.kubernetes.io/aws-load-balancer-internal"
 
 
@@ -101,11 +103,23 @@ def claim_problems(before: str, after: str) -> list[str]:
             continue
         fixed = {"resources"}
         if _fixed(old, fixed) != _fixed(document["spec"], fixed):
+            storage_class = old.get("storageClassName")
             problems.append(
-                f"claim {name} would change in more than its size; expected the storage class and access modes that "
-                "it was created with; revert the change, or remove the release and its data first"
+                f"claim {name} would change in more than its size, expected the storage class and access modes that it "
+                "was created with: restore those settings, with "
+                + (
+                    f"eks_openwhisk_storage_class={storage_class}"
+                    if storage_class
+                    else "no eks_openwhisk_storage_class"
+                )
             )
     return problems
+
+
+def removed_claims(before: str, after: str) -> list[str]:
+    """The names of the claims with data that an upgrade would delete."""
+    removed = by_key(parse(before)).keys() - by_key(parse(after)).keys()
+    return sorted(name for kind, name in removed if kind == "PersistentVolumeClaim" and not name.endswith(_DISPOSABLE))
 
 
 def shown(manifest: str) -> str:

@@ -10,9 +10,10 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from ..common.merging import merged
+from .chart import default_values
 from .client import Helm, HelmError, Revision
-from .manifest import Replacement, by_key, claim_problems, parse, replacements, shown
-from .values import OWN_KEY, Values, contains
+from .manifest import Replacement, by_key, claim_problems, parse, removed_claims, replacements, shown
+from .values import OWN_KEY, Values, contains, omitted_locations
 
 DEPLOYED = "deployed"
 GOOD = {DEPLOYED, "superseded"}
@@ -34,6 +35,9 @@ class Cluster(Protocol):
 
     def forget_revision(self, number: int) -> None:
         """Remove Helm's record of a revision."""
+
+    def keeps_claim(self, name: str) -> bool:
+        """Whether a PersistentVolumeClaim exists, and nobody has asked to delete it."""
 
     def diagnosis(self) -> list[str]:
         """Phrases that describe the unhealthy objects of the release."""
@@ -117,8 +121,10 @@ def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None,
     action = action_for(live)
     if action == "start over" and live is not None and _may_hold_data(live, wanted):
         action = "take over"
+    if live is not None and action in {"upgrade", "take over"}:
+        _refuse_hidden_data(live, wanted)
     if check_mode:
-        return _preview(helm, wanted, action, live)
+        return _preview(helm, cluster, wanted, action, live)
     manifests = [live.manifest] if live and action in {"upgrade", "take over"} else []
     if action == "start over":
         helm.uninstall()
@@ -141,7 +147,7 @@ def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None,
             return Outcome(True, action, first.number, "", shown(first.manifest))
         manifests = [first.manifest]
     new = helm.upgrade(wanted.chart, wanted.values, dry_run=True).manifest
-    _refuse_lost_claims(manifests, new)
+    _refuse_lost_claims(cluster, manifests, new)
     if exists and wanted.needs_first_values:
         action, manifests = "initialize", [_initialize(helm, cluster, wanted, manifests, new).manifest]
     replaced = list(dict.fromkeys([*(item for old in manifests for item in replacements(old, new)), *replaced]))
@@ -149,7 +155,7 @@ def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None,
     return Outcome(True, action, done.number, before, shown(done.manifest), _names(replaced))
 
 
-def _preview(helm: Helm, wanted: Wanted, action: str, live: Revision | None) -> Outcome:
+def _preview(helm: Helm, cluster: Cluster, wanted: Wanted, action: str, live: Revision | None) -> Outcome:
     """The outcome for check mode."""
     if live is None and _has_unrecorded_data(helm, wanted):
         action = "adopt"
@@ -162,7 +168,7 @@ def _preview(helm: Helm, wanted: Wanted, action: str, live: Revision | None) -> 
         values = merged(wanted.values, wanted.first_values) if action in {"install", "initialize"} else wanted.values
         new = helm.upgrade(wanted.chart, values, dry_run=True)
         old = live.manifest if live else ""
-        _refuse_lost_claims([old], new.manifest)
+        _refuse_lost_claims(cluster, [old], new.manifest)
         replaced = _names(replacements(old, new.manifest))
         planned = Outcome(True, action, new.number, shown(old), shown(new.manifest), replaced)
     planned.replaced = list(dict.fromkeys([*planned.replaced, *_names(wanted.recreate if live else [])]))
@@ -218,8 +224,22 @@ def remove(helm: Helm, check_mode: bool) -> Outcome:
     return Outcome(True, "remove", live.number, objects, "")
 
 
-def _refuse_lost_claims(manifests: Sequence[str], new: str) -> None:
+def _refuse_hidden_data(live: Revision, wanted: Wanted) -> None:
+    if omitted := omitted_locations(live.values, wanted.values, default_values(wanted.chart)):
+        raise ReleaseFailed(
+            f"nothing was changed: it has the values {', '.join(omitted)}, expected this run to set them, because the "
+            "chart's defaults select another database: restore them in eks_openwhisk_values, or set the wanted values"
+        )
+
+
+def _refuse_lost_claims(cluster: Cluster, manifests: Sequence[str], new: str) -> None:
     problems = [problem for old in manifests for problem in claim_problems(old, new)]
+    removed = sorted({name for old in manifests for name in removed_claims(old, new)})
+    if kept := list(filter(cluster.keeps_claim, removed)):
+        problems.append(
+            f"the claims {', '.join(kept)} would be deleted with their data, expected the release to keep them: "
+            "restore its settings, such as eks_openwhisk_persistence and eks_openwhisk_values"
+        )
     if problems:
         raise ReleaseFailed(f"nothing was changed: {'; '.join(problems)}")
 

@@ -39,7 +39,7 @@ class MemoryHelm(Helm):
         job = {"kind": "Job", "metadata": {"name": "it"}, "spec": {"template": dict(values)}}
         claim = {
             "kind": "PersistentVolumeClaim",
-            "metadata": {"name": "it"},
+            "metadata": {"name": values.get("claim", "it")},
             "spec": {"class": values.get("storageClass")},
         }
         init = [{"kind": "Job", "metadata": {"name": "init"}, "spec": {}}] if contains(values, FIRST) else []
@@ -85,6 +85,10 @@ class MemoryCluster:
     def __init__(self, helm: MemoryHelm) -> None:
         self.helm = helm
         self.removed: list[str] = []
+        self.deleted_claims: list[str] = []
+
+    def keeps_claim(self, name: str) -> bool:
+        return name not in self.deleted_claims
 
     def remove(self, objects: Sequence[Replacement]) -> None:
         self.removed += [item.name for item in objects]
@@ -150,6 +154,36 @@ def test_a_claim_that_would_lose_its_data_is_refused_before_anything_changes(che
     with pytest.raises(ReleaseFailed, match="nothing was changed: claim it would change in more than its size"):
         run(helm, check_mode, values=VALUES | {"storageClass": "b"})
     assert helm.log == []
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+def test_a_claim_is_removed_only_after_the_user_has_deleted_it(check_mode: bool) -> None:
+    helm = MemoryHelm(("deployed", VALUES | {"claim": "owdev-couchdb-pvc"}))
+    with pytest.raises(ReleaseFailed, match=r"nothing was changed: .*owdev-couchdb-pvc"):
+        run(helm, check_mode)
+    assert helm.log == []
+    cluster = MemoryCluster(helm)
+    cluster.deleted_claims = ["owdev-couchdb-pvc"]
+    assert ensure(helm, cluster, Wanted(Path("chart"), VALUES, FIRST), check_mode).action == "upgrade"
+
+
+def test_the_scheduler_can_be_removed_with_its_claim() -> None:
+    assert run(MemoryHelm(("deployed", VALUES | {"claim": "owdev-etcd-pvc"})))[0].action == "upgrade"
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+@pytest.mark.parametrize(("name", "value", "default"), [("external", True, False), ("actionsTable", "mine", "theirs")])
+def test_an_omitted_value_does_not_select_another_database(tmp_path, check_mode, name, value, default) -> None:
+    (tmp_path / "values.yaml").write_text(json.dumps({"db": {name: default}}), encoding="utf-8")
+    helm = MemoryHelm(("deployed", merged(VALUES, {"db": {name: value}})))
+
+    def upgrade(values: Mapping[str, Any], check_mode: bool = False) -> str:
+        return ensure(helm, MemoryCluster(helm), Wanted(tmp_path, values, FIRST), check_mode).action
+
+    with pytest.raises(ReleaseFailed, match=f"nothing was changed: .*db.{name}={value}"):
+        upgrade(VALUES, check_mode)
+    assert helm.log == []
+    assert [upgrade(merged(VALUES, {"db": {name: default}})), upgrade(VALUES)] == ["upgrade", "upgrade"]
 
 
 def test_an_interrupted_install_starts_over() -> None:
