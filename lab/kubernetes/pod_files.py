@@ -12,7 +12,7 @@ from lab.kubernetes import action_pods, node_logs
 from lab.kubernetes.api import Object
 
 Lookup = Callable[[str, str], Object | None]
-"""Gives the object of a collection (`configmaps`, `secrets`, `persistentvolumeclaims`) and a name, or None."""
+"""Gives the object of a collection (such as `secrets` or `persistentvolumes`) and a name, or None."""
 
 
 class Missing(Exception):
@@ -35,14 +35,16 @@ def prepare(pod: Object, directory: Path, volumes: Path, lookup: Lookup) -> dict
     placed: dict[str, Path] = {}
     for volume in _volumes(pod):
         target = directory / "volumes" / volume["name"]
-        if claim := volume.get("persistentVolumeClaim"):
+        claim, host = volume.get("persistentVolumeClaim"), volume.get("hostPath")
+        if claim:
             found = _required(lookup, "persistentvolumeclaims", claim["claimName"])
             if found["status"].get("phase") != "Bound":
                 raise Missing(f"persistentvolumeclaim {claim['claimName']} is not bound")
             target = volumes / found["spec"]["volumeName"]
-            target.mkdir(parents=True, exist_ok=True, mode=0o700)
-        elif host := volume.get("hostPath"):
+            host = (lookup("persistentvolumes", found["spec"]["volumeName"]) or {}).get("spec", {}).get("hostPath")
+        if host:
             target = node_logs.root(volumes.parent, pod["spec"]["nodeName"]) / host["path"].lstrip("/")
+        if claim or host:
             target.mkdir(parents=True, exist_ok=True, mode=0o700)
         else:
             _write(target, _content(volume, lookup))

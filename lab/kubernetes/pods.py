@@ -94,8 +94,9 @@ class Pods:
         metadata = pod["metadata"]
         path = path_of(_PODS, metadata["namespace"], metadata["name"])
         claims, reason = self._claims(pod)
-        zones = {zone for claim in claims if (zone := self._zone(claim))}
-        decision = scheduling.choose(pod, known, pods, min(zones, default=""))
+        volumes = [self._volume(claim) for claim in claims]
+        reachable = [node for node in known if all(scheduling.has_directory(volume, node) for volume in volumes)]
+        decision = scheduling.choose(pod, reachable, pods, min(filter(None, map(zone_of, volumes)), default=""))
         waiting = [claim for claim in claims if claim["status"].get("phase") != "Bound"]
         if not reason and decision.node and not waiting:
             self._api.request("POST", f"{path}/binding", _binding(metadata, decision.node))
@@ -137,12 +138,11 @@ class Pods:
                 found.append(claim)
         return found, ""
 
-    def _zone(self, claim: Object) -> str:
-        """The zone of a claim's volume, or an empty string."""
+    def _volume(self, claim: Object) -> Object:
+        """A claim's volume; empty if it has none."""
         if claim["status"].get("phase") != "Bound":
-            return ""
-        volume = self._api.get(path_of("api/v1/persistentvolumes", name=claim["spec"]["volumeName"]))
-        return zone_of(volume or {})
+            return {}
+        return self._api.get(path_of("api/v1/persistentvolumes", name=claim["spec"]["volumeName"])) or {}
 
     def _select_node(self, claim: Object, node: str) -> None:
         """Tell the volume provisioner on which node a claim is wanted."""
@@ -223,7 +223,9 @@ class Pods:
         return self._held[uid].processes.placed if uid in self._held else {}
 
     def _lookup(self, namespace: str) -> Lookup:
-        return lambda collection, name: self._api.get(path_of(f"api/v1/{collection}", namespace, name))
+        return lambda collection, name: self._api.get(
+            path_of(f"api/v1/{collection}", "" if collection == "persistentvolumes" else namespace, name)
+        )
 
 
 def _binding(metadata: Object, node: str) -> Object:

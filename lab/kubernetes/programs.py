@@ -23,8 +23,8 @@ Command = Callable[[Place, list[str]], list[str]]
 FAILING = "lab.local/fail"
 """The image of a container that ends with exit code 1 at once."""
 
-LOG_KEEPER = "namenode-logs"
-"""The one BusyBox container whose script runs, with this machine's shell: it takes its only path as an argument."""
+SCRIPTS = ("namenode-logs", "volumes")
+"""The BusyBox containers whose script runs, with this machine's shell: each takes its only path as an argument."""
 
 OUTDATED = ("coreos/etcd:v3.4.0",)
 """Ends of image names: their manifests are of schema 1, which containerd 2.1 and newer refuse (EKS 1.34 and newer)."""
@@ -63,7 +63,7 @@ def name_of(image: str) -> str:
 
 def command_of(container: Object) -> Command | None:
     """What runs for a container, or None where nothing does."""
-    if container.get("name") == LOG_KEEPER and name_of(container["image"]).endswith("busybox"):
+    if container.get("name") in SCRIPTS and name_of(container["image"]).endswith("busybox"):
         return lambda _place, arguments: arguments
     if "queue" in ports_of(container) and not fails(container):
         return _queue

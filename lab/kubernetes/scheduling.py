@@ -84,6 +84,13 @@ def selects(pod: Object, node: Object) -> bool:
     )
 
 
+def has_directory(volume: Object, node: Object) -> bool:
+    """Whether a node may use a PersistentVolume that is a directory on a node. Any node may use another volume."""
+    spec = volume.get("spec", {})
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": spec.get("nodeAffinity", {}).get("required")}
+    return "hostPath" not in spec or selects({"spec": {"affinity": {"nodeAffinity": required}}}, node)
+
+
 def untolerated(pod: Object, node: Object) -> Object | None:
     """A taint of the node that keeps the pod away, or None."""
     tolerations = pod["spec"].get("tolerations") or []

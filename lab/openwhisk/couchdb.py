@@ -19,7 +19,7 @@ from lab.openwhisk.store import Store, stored_names
 
 MARKER = "ow_kube_couchdb_initialized_marker"
 """The database that the chart's Job creates last. Here it is a file in the volume."""
-_ACTIONS = "test_whisks"
+_ACTIONS, _SUBJECTS = "test_whisks", "test_subjects"
 
 
 def is_initialized(volume: Path) -> bool:
@@ -38,7 +38,17 @@ def wipe_and_initialize(volume: Path) -> None:
 def databases(volume: Path) -> list[str]:
     """The names of the databases."""
     marker = [MARKER] if (volume / MARKER).exists() else []
-    return [*marker, "test_activations", "test_subjects", _ACTIONS] if is_initialized(volume) else []
+    return [*marker, "test_activations", _SUBJECTS, _ACTIONS] if is_initialized(volume) else []
+
+
+def _documents(volume: Path) -> dict[tuple[str, ...], Any]:
+    """The responses about documents, by path. The subjects are always those of the chart."""
+    subjects = ("guest", "whisk.system")
+    listed = {_ACTIONS: ["_design/whisks.v2.1.0", *stored_names(volume)], _SUBJECTS: ["_design/subjects", *subjects]}
+    found: dict[tuple[str, ...], Any] = {(_SUBJECTS, name): {"namespaces": [{"name": name}]} for name in subjects}
+    for database, names in listed.items():
+        found[database, "_all_docs"] = {"total_rows": len(names), "offset": 0, "rows": [{"id": name} for name in names]}
+    return found if is_initialized(volume) else {}
 
 
 def server(address: tuple[str, int], volume: Path, admin: dict[str, str]) -> ThreadingHTTPServer:
@@ -59,13 +69,12 @@ def server(address: tuple[str, int], volume: Path, admin: dict[str, str]) -> Thr
             path, _query = parse_target(self.path)
             if path == ["_all_dbs"]:
                 self._send(200, databases(volume))
-            elif path != [_ACTIONS, "_all_docs"] or not is_initialized(volume):
+            elif (found := _documents(volume).get(tuple(path))) is None:
                 self._send(404, {"error": "not_found", "reason": "Database does not exist."})
             elif self.headers.get("Cookie") != cookie:
                 self._send(401, {"error": "unauthorized", "reason": "You are not authorized to access this db."})
             else:
-                names = ["_design/whisks.v2.1.0", *stored_names(volume)]
-                self._send(200, {"total_rows": len(names), "offset": 0, "rows": [{"id": name} for name in names]})
+                self._send(200, found)
 
         def _send(self, status: int, body: Any) -> None:
             content = json.dumps(body).encode()

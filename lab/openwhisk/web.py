@@ -27,7 +27,7 @@ def split_name(name: str) -> tuple[str, str]:
 def check_access(action: Mapping[str, Any], request: Request, authenticate: Callable[[Request], str]) -> None:
     """Raise 404 unless it is a web action, and 401 if a request other than OPTIONS lacks the action's secret.
 
-    Of headers with the same name, the first counts. With the secret `true`, any key will do that `authenticate` accepts.
+    With the secret `true`, any key will do that `authenticate` accepts. Of several headers, the first counts.
     """
     annotations = actions.mapping(action["annotations"])
     if annotations.get("web-export") is not True:

@@ -7,8 +7,10 @@ metadata:
     name: {{ .Release.Name }}-couchdb
 {{ include "openwhisk.labels" . | indent 4 }}
 spec:
+{{- if .Values.k8s.persistence.enabled }}
   strategy:
     type: Recreate
+{{- end }}
   replicas: 1
   selector:
     matchLabels:
