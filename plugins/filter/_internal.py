@@ -108,6 +108,7 @@ from ..module_utils.openwhisk.role_checks import (
     openwhisk_jar_problems,
     openwhisk_settings_problems,
 )
+from ..module_utils.openwhisk.storage import storage_plan
 from ..module_utils.openwhisk.values import openwhisk_values
 from ..module_utils.own_hosts.connections import firewall_problems
 from ..module_utils.own_hosts.firewall_plan import node_sources
@@ -315,6 +316,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     stopped_resize_problems,
     storable_settings,
     storage_class_plan,
+    storage_plan,
     subnet_plan,
     tag_drift,
     tag_record_additions,
