@@ -34,6 +34,7 @@ EXAMPLES = "\n# Internal\n"
 
 # The result:
 #   problems: One message for each obstacle.
+#   storage: The facts of `read_storage`.
 
 from typing import Any
 
@@ -42,6 +43,7 @@ from ..module_utils.common.kubernetes import Release
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
 from ..module_utils.openwhisk.admission import admission_problems, exposure, network_findings
 from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
+from ..module_utils.openwhisk.storage import read_storage, uses_node
 
 
 @reports_errors
@@ -60,8 +62,10 @@ def main() -> None:
         problems, warnings = network_findings(release, nodes, module.params["subnet"])
         for warning in (*warnings, *exposure(nodes)):
             module.warn(warning)
-        problems += admission_problems(release, module.params["values"], module.params["log_keeper"])
-        return {"problems": problems}
+        values, storage = module.params["values"], read_storage(release)
+        has_node_volumes = uses_node(storage, values, on_aws=False)
+        problems += admission_problems(release, values, module.params["log_keeper"], has_node_volumes)
+        return {"problems": problems, "storage": storage}
 
     run_on_release(module, work)
 

@@ -33,7 +33,14 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.common.kubernetes import Release
 from ..module_utils.openwhisk.cluster_facts import dns_service, installed_pool_mb
-from ..module_utils.openwhisk.identity import RECORD, Deployment, identify, require_free_secrets
+from ..module_utils.openwhisk.identity import (
+    RECORD,
+    Deployment,
+    identify,
+    recorded_release,
+    require_free_secrets,
+    require_recorded_release,
+)
 from ..module_utils.openwhisk.release_module import DEPLOYMENT_OPTIONS, RELEASE_OPTIONS, run_on_release
 
 
@@ -46,6 +53,7 @@ def main() -> None:
     def work(release: Release) -> dict[str, Any]:
         deployment = Deployment.load(directory, Path(module.params["certificate"]))
         record = identify(release, deployment, module.params["confirmed"])
+        require_recorded_release(release, recorded_release(release, deployment), deployment)
         require_free_secrets(release, deployment, record)
         return {
             "record": {"path": str(directory / RECORD), "content": record},

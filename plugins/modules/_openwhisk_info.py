@@ -34,6 +34,7 @@ EXAMPLES = "\n# Internal\n"
 #   runtime_images: The images of the invokers' runtimes.
 #   invokers_created: The creation timestamps of the invokers' pods.
 #   database: `initialized`, `empty`, or `unknown` if CouchDB is external or does not respond.
+#   storage: The facts of `read_storage`.
 #   needs_recovery: Whether a pod is not ready or needs a restart.
 
 from ansible.module_utils.basic import AnsibleModule

@@ -20,6 +20,8 @@ description:
     pod that is not ready is deleted, because it would block the rolling update of its StatefulSet.
   - In OpenWhisk's chart, nginx answers 404 on the routes of the API gateway, which check no key. CouchDB, if it has a
     volume, does not log requests, whose URLs hold API keys. The Job that initializes it does not log its password.
+  - It rejects an upgrade that would delete a PersistentVolumeClaim with data, unless that claim is being deleted
+    already, or that omits an installed value with the location of OpenWhisk's database.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.
@@ -98,6 +100,25 @@ options:
     type: list
     elements: dict
     default: []
+  node_volumes:
+    description:
+      - Adds a PersistentVolume in a directory of one node for each claim of the storage class V(lambdafs-node).
+      - Removing the release leaves the directory on the node.
+    type: dict
+    version_added: 0.11.0
+    suboptions:
+      node:
+        description: Name of the node.
+        type: str
+        required: true
+      hostname:
+        description: Value of the node's label C(kubernetes.io/hostname).
+        type: str
+        required: true
+      directory:
+        description: Directory on the node. Each volume is a subdirectory with the name of its claim.
+        type: str
+        required: true
   recreate_services:
     description:
       - Services to delete and recreate in an upgrade, even if the release is otherwise up to date.
@@ -234,7 +255,7 @@ from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
 from ..module_utils.common.environment import isolated
 from ..module_utils.common.failure_message import reports_errors
-from ..module_utils.common.kubernetes import Release
+from ..module_utils.common.kubernetes import KubernetesError, Release
 from ..module_utils.common.merging import merged
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
 from ..module_utils.common.redaction import named_secrets
@@ -255,6 +276,7 @@ from ..module_utils.helm.couchdb_logs import hide_couchdb_secrets
 from ..module_utils.helm.gateway_routes import close_gateway_routes
 from ..module_utils.helm.images import Source
 from ..module_utils.helm.manifest import Replacement
+from ..module_utils.helm.node_volumes import delete_released_volumes, volumes_for
 from ..module_utils.helm.plain_http import unpublish_http
 from ..module_utils.helm.release import Outcome, ReleaseFailed, Wanted, ensure, remove, with_chart
 from ..module_utils.helm.sidecar import QUEUE_KEY, add_queue
@@ -282,6 +304,14 @@ ARGUMENT_SPEC = {
         },
     },
     "objects": {"type": "list", "elements": "dict", "default": []},
+    "node_volumes": {
+        "type": "dict",
+        "options": {
+            "node": {"type": "str", "required": True},
+            "hostname": {"type": "str", "required": True},
+            "directory": {"type": "str", "required": True},
+        },
+    },
     "recreate_services": {"type": "list", "elements": "str", "default": []},
     "skip_templates": {"type": "list", "elements": "str", "default": []},
     "publish_http": {"type": "bool", "default": True},
@@ -341,7 +371,14 @@ def run(module: AnsibleModule) -> Outcome:
         close_gateway_routes(chart)
         hide_couchdb_secrets(chart)
         add_objects(chart, given["objects"])
-        values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
+        values = merged(plain, given["secret_values"])
+        if place := given["node_volumes"]:
+            release = Release(given["kubeconfig"], target.namespace, target.release)
+            manifest = helm.template(chart, values, (release.get("/version") or {})["gitVersion"])
+            add_objects(chart, volumes_for(manifest, target.release, target.namespace, place), "added-volume")
+            if not module.check_mode:
+                delete_released_volumes(release, target.timeout)
+        values = with_chart(values, digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
         secrets = [*named_secrets(values), *given["hidden"]]
         cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", secrets)
@@ -372,7 +409,7 @@ def main() -> None:
     try:
         with isolated():
             outcome = run(module)
-    except (ChartError, HelmError, ReleaseFailed) as error:
+    except (ChartError, HelmError, KubernetesError, ReleaseFailed) as error:
         module.fail_json(msg=f"release {module.params['release']}: {error}")
     module.exit_json(
         changed=outcome.changed,

@@ -20,16 +20,19 @@ _SHOWN_ADDRESSES = 4
 _ENFORCE = "pod-security.kubernetes.io/enforce"
 
 
-def admission_problems(release: Release, values: Object, keeper: Object | None) -> Iterator[str]:
+def admission_problems(
+    release: Release, values: Object, keeper: Object | None, has_node_volumes: bool
+) -> Iterator[str]:
     """Yield a message for each conflict with the cluster's node ports, Pod Security or DNS.
 
     Args:
         values: the release's Helm values.
         keeper: the log keeper's DaemonSet, if the release has it.
+        has_node_volumes: whether the release's volumes are in a directory of a node.
     """
     if values["whisk"]["ingress"]["type"] == "NodePort":
         yield from _port_problems(release, int(values.get("nginx", {}).get("httpsNodePort", _CHART_NODE_PORT)))
-    yield from _pod_security_problems(release, keeper)
+    yield from _pod_security_problems(release, keeper, has_node_volumes)
     if "dns" not in values.get("k8s", {}) and not dns_service(release):
         yield (
             "The namespace kube-system has no DNS Service, expected one for OpenWhisk's nginx: install CoreDNS, or set "
@@ -55,17 +58,25 @@ def _port_problems(release: Release, port: int) -> Iterator[str]:
             )
 
 
-def _pod_security_problems(release: Release, keeper: Object | None) -> Iterator[str]:
-    """Check that Pod Security admits pods like the chart's, and those of the log keeper's DaemonSet if there is one."""
+def _pod_security_problems(release: Release, keeper: Object | None, has_node_volumes: bool) -> Iterator[str]:
+    """Check that Pod Security admits pods like the chart's, and the pods with a hostPath volume that the role adds."""
     namespace, is_representative = _trial_namespace(release)
     if not is_representative:
         return
     label = kubectl(release.kubeconfig, f"label --overwrite namespace {release.namespace} {_ENFORCE}=privileged")
     advice = f"run {label}" if namespace == release.namespace else f"create the namespace and run {label}"
     found = f"Pod Security in the namespace {release.namespace} forbids"
-    if "PodSecurity" in _refusal(release, namespace, {"containers": [{"name": "trial", "image": "trial"}]}):
+    trial = {"containers": [{"name": "trial", "image": "trial"}]}
+    if "PodSecurity" in _refusal(release, namespace, trial):
         yield f"{found} OpenWhisk's pods, expected it to admit containers that run as root: {advice}"
-    elif keeper and "PodSecurity" in _refusal(release, namespace, keeper["spec"]["template"]["spec"]):
+        return
+    host_path = {"volumes": [{"name": "trial", "hostPath": {"path": "/var/lib"}}]}
+    if has_node_volumes and "PodSecurity" in _refusal(release, namespace, trial | host_path):
+        yield (
+            f"{found} the pod that prepares OpenWhisk's volumes on a node, expected it to admit its hostPath volume: "
+            f"set eks_openwhisk_storage_class to a StorageClass, or {advice}"
+        )
+    if keeper and "PodSecurity" in _refusal(release, namespace, keeper["spec"]["template"]["spec"]):
         yield (
             f"{found} the pods that keep the NameNodes' logs, expected it to admit their hostPath volume: set "
             f"eks_openwhisk_kept_logs_mb to 0, or {advice}"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Computes the NameNode capacity of the user's own Kubernetes cluster from its Node objects."""
+"""Computes what the nodes of the user's own Kubernetes cluster can run, from their Node objects."""
 
 from __future__ import annotations
 
@@ -10,8 +10,10 @@ from decimal import Decimal
 from typing import Any
 
 from ..common.kubernetes import is_node_ready, name_of
+from ..helm.node_volumes import HOSTNAME
 from .capacity import ADDON_MIB, ADDON_MILLICPUS, Nodes, Room, pool_memory_mb
 from .capacity_plan import capacity_plan
+from .puller import ROLE
 
 # Memory reserved for the controller, Kafka, ZooKeeper and CouchDB, because the chart sets no requests for them
 _CORE_MIB = 4096
@@ -79,6 +81,24 @@ def cluster_plan(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
     return result | {"node_selector": _PLATFORM if foreign else {}}, warnings
 
 
+def volume_candidates(nodes: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
+    """Return the nodes that could run CouchDB and Kafka now, those with the most memory first.
+
+    Each has its name as `node`, its `hostname`, and the values of its label (`role`) and `taint` openwhisk-role.
+    """
+    return [
+        {
+            "node": name_of(node),
+            "hostname": _labels(node).get(HOSTNAME, name_of(node)),
+            "role": _labels(node).get(ROLE, ""),
+            "taint": _taints(node).get(ROLE, ""),
+        }
+        for node in sorted(nodes, key=lambda node: (-_allocatable(node, "memory"), name_of(node)))
+        if is_node_ready(node) and not node.get("spec", {}).get("unschedulable")
+        if _taints(node).keys() <= {ROLE} and not _platform(node)
+    ]
+
+
 def _capacity(nodes: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) -> Nodes:
     """Return the nodes' capacity for actions. Without a `label`, OpenWhisk's other pods share these nodes."""
     count = max(len(nodes), 1)
@@ -127,8 +147,9 @@ def _outage(node: Mapping[str, Any]) -> str:
     return next((f"has the taint {key}" for key in _taints(node)), "")
 
 
-def _taints(node: Mapping[str, Any]) -> list[str]:
-    return [one["key"] for one in node.get("spec", {}).get("taints") or [] if one["effect"] != "PreferNoSchedule"]
+def _taints(node: Mapping[str, Any]) -> dict[str, str]:
+    taints = node.get("spec", {}).get("taints") or []
+    return {one["key"]: one.get("value", "") for one in taints if one["effect"] != "PreferNoSchedule"}
 
 
 def _labels(node: Mapping[str, Any]) -> Mapping[str, str]:

@@ -7,14 +7,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-_DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
-
 
 def foreign_cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a message for another deployment's release, a missing StorageClass, and a missing node label.
+    """Yield a message for another deployment's release, and for a missing node label.
 
     Args:
-        found: the cluster's `nodes` and storage `classes`; the `values` of the release; its `release` and `namespace`,
+        found: the cluster's `nodes`; the `values` of the release; its `release` and `namespace`,
             and whether the release exists with keys that the state directory lacks (`is_foreign`).
     """
     if found["is_foreign"]:
@@ -24,14 +22,7 @@ def foreign_cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
             "is this deployment's, recover its state with restore.yml --tags state, without a backup also with "
             "-e confirm_lost_state=CLUSTER_NAME"
         )
-    persistence, affinity = found["values"]["k8s"]["persistence"], found["values"]["affinity"]
-    has_default = any(one["metadata"].get("annotations", {}).get(_DEFAULT_CLASS) == "true" for one in found["classes"])
-    if persistence["enabled"] and persistence["hasDefaultStorageClass"] and not has_default:
-        names = ", ".join(one["metadata"]["name"] for one in found["classes"]) or "none"
-        yield (
-            f"The cluster has no default StorageClass (it has {names}), expected one for eks_openwhisk_persistence: "
-            "set that to false, or set eks_openwhisk_storage_class"
-        )
+    affinity = found["values"]["affinity"]
     roles = {node["metadata"].get("labels", {}).get("openwhisk-role") for node in found["nodes"]}
     if affinity["enabled"] and affinity["coreNodeLabel"] not in roles:
         yield (

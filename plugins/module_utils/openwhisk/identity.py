@@ -29,11 +29,12 @@ class Deployment:
         key: the API key of `whisk.system`. It is saved before anything is installed.
         certificate: the API's certificate in PEM format.
         record: the `uid` and `server` of the cluster, and the `namespace` and `release`; None from release 0.6.0.
+            Its `volumes` list each `directory` that the deployment has created, with its `node`.
     """
 
     key: str
     certificate: bytes
-    record: Mapping[str, str] | None
+    record: Mapping[str, Any] | None
 
     @classmethod
     def load(cls, directory: Path, certificate: Path) -> Deployment:
@@ -91,7 +92,35 @@ def identify(release: Release, deployment: Deployment, confirmed: str) -> str:
             f"-e eks_openwhisk_confirm_new_cluster={uid}"
         )
     record = {"uid": uid, "server": release.server, "namespace": release.namespace, "release": release.name}
+    earlier = deployment.record or {}
+    has_volumes = earlier.get("uid") == uid and earlier.get("volumes")
+    return record_text(record | ({"volumes": earlier["volumes"]} if has_volumes else {}))
+
+
+def record_text(record: Mapping[str, Any]) -> str:
+    """The content of the file RECORD."""
     return json.dumps(record, sort_keys=True) + "\n"
+
+
+def recorded_release(selected: Release, deployment: Deployment) -> Release:
+    """The release in the namespace and with the name that the deployment has recorded, if it has."""
+    record = deployment.record or {}
+    place = record.get("namespace", selected.namespace), record.get("release", selected.name)
+    return selected if place == (selected.namespace, selected.name) else Release(selected.kubeconfig, *place)
+
+
+def require_recorded_release(selected: Release, recorded: Release, deployment: Deployment) -> None:
+    """Check that a forgotten setting does not install a second, empty release beside the deployment's.
+
+    Raises:
+        KubernetesError: the deployment's release has another namespace or name, or a request failed.
+    """
+    if recorded is not selected and _installed_key(recorded) == deployment.key:
+        raise KubernetesError(
+            f"This deployment's OpenWhisk is the release {recorded.name} in the namespace {recorded.namespace}, "
+            f"expected the settings to select it instead of {selected.name} in {selected.namespace}: set "
+            f"lambdafs_openwhisk_release={recorded.name} and lambdafs_openwhisk_namespace={recorded.namespace}"
+        )
 
 
 def require_free_secrets(release: Release, deployment: Deployment, record: str) -> None:

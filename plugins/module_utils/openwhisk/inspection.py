@@ -17,6 +17,7 @@ from .components import CONTROLLER, COUCHDB, INVOKER, NGINX, SCHEDULER
 from .database import read_state
 from .recovery import needs_recovery, read_components
 from .scaling import live_queue
+from .storage import read_storage
 
 
 def inspect(release: Release, node_group: str | None, timeout: float) -> dict[str, Any]:
@@ -44,6 +45,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "runtime_images": runtime_images(components.workloads.get(INVOKER) or components.workloads.get(CONTROLLER, {})),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],
+        "storage": read_storage(release),
         "needs_recovery": needs_recovery(release, components),
     }
 

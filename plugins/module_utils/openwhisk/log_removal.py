@@ -7,9 +7,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from http import HTTPStatus
 
-from ..common.kubernetes import KEEPER, KubernetesError, Object, Release, name_of
-from ..common.polling import poll
+from ..common.kubernetes import KEEPER, KubernetesError, Object, Release
 from .log_keeper import NODE_LOGS
+from .node_pods import pod_on_node, run_removals
 
 # Deletes the logs, which the keeper names POD_INODE.log. The index is deleted last, because may_have_logs tests for it.
 # The parent directory is kept if it holds the logs of another namespace
@@ -22,7 +22,6 @@ cd "$1"
 [ -n "$(ls -A "lambdafs/$2")" ] || rmdir "lambdafs/$2"
 [ -n "$(ls -A lambdafs)" ] || rmdir lambdafs
 """
-_ENDED = ("Succeeded", "Failed")
 
 
 def log_directory(release: Release) -> str:
@@ -45,37 +44,5 @@ def remove_logs(release: Release, keeper: Object, nodes: Sequence[str], timeout:
     Args:
         keeper: the log keeper's DaemonSet, from which the pods take their image, mount and privileges.
     """
-    failures, started = {}, {}
-    for node in nodes:
-        try:
-            started[node] = release.create("pods", _pod(release, keeper, node))
-        except KubernetesError as error:
-            failures[node] = error.explanation or str(error)
-
-    def read_phases() -> dict[str, str]:
-        pods = {node: release.get(f"pods/{name_of(pod)}") or {} for node, pod in started.items()}
-        return {node: pod.get("status", {}).get("phase", "Failed") for node, pod in pods.items()}
-
-    phases = poll(read_phases, lambda found: all(phase in _ENDED for phase in found.values()), timeout)
-    for pod in started.values():
-        release.delete("pods", pod, gracePeriodSeconds=0)
-    unfinished = {node: phase for node, phase in phases.items() if phase != "Succeeded"}
-    return failures | {node: f"the pod that deletes them was {phase}" for node, phase in unfinished.items()}
-
-
-def _pod(release: Release, keeper: Object, node: str) -> Object:
-    spec = {key: value for key, value in keeper["spec"]["template"]["spec"].items() if key != "nodeSelector"}
-    container = {**spec["containers"][0], "command": ["sh", "-c", _SCRIPT, KEEPER, NODE_LOGS, release.namespace]}
-    name = f"{release.name}-remove-logs"
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"generateName": f"{name}-", "labels": {"name": name, "release": release.name}},
-        "spec": {
-            **spec,
-            "containers": [container],
-            "nodeName": node,
-            "restartPolicy": "Never",
-            "tolerations": [{"operator": "Exists"}],
-        },
-    }
+    container = {"command": ["sh", "-c", _SCRIPT, KEEPER, NODE_LOGS, release.namespace]}
+    return run_removals(release, "remove-logs", {node: pod_on_node(keeper, node, container) for node in nodes}, timeout)

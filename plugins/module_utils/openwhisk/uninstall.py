@@ -8,16 +8,18 @@ down, and delete the Secrets that prove ownership while action pods, claims and 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 
 from ..common.advice import kubectl
 from ..common.kubernetes import KEEPER, KubernetesError, Object, Release, is_node_ready, name_of
 from ..common.polling import poll
+from ..helm.node_volumes import installed_volumes, place_of
 from .identity import Deployment
 from .log_removal import log_directory, may_have_logs, remove_logs
 from .objects import Found, list_objects
+from .volume_directory import remove_directory
 
 
 @dataclass
@@ -26,6 +28,8 @@ class Removal:
 
     removed: list[str] = field(default_factory=list)
     remaining: list[str] = field(default_factory=list)
+    volumes: list[Mapping[str, str]] = field(default_factory=list)
+    """The entries of the record's `volumes` that still exist."""
 
 
 def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout: float, check_mode: bool) -> Removal:
@@ -47,11 +51,26 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
     result = Removal(sorted(str(one) for one in own if not one.is_automatic))
     if of_release and not is_owned:
         result.remaining.append(f"the release {release.name}, because it does not have this deployment's keys")
-    result.remaining += _retained_volumes(release, own)
+    node_volumes = installed_volumes(release)
+    result.remaining += _retained_volumes(release, own, [name_of(one) for one in node_volumes])
+    places = list((deployment.record or {}).get("volumes", []))
+    for volume in node_volumes if is_owned else []:
+        entry = {key: place_of(volume)[key] for key in ("node", "directory")}
+        places += [] if entry in places else [entry]
 
     nodes = {name_of(node): is_node_ready(node) for node in release.select("/api/v1/nodes", "")}
     if own and not check_mode:
         _delete_all_but_secrets(release, own, [name for name, is_up in nodes.items() if not is_up], timeout)
+
+    obstacle = "the release that may use them stays" if of_release and not is_owned else ""
+    for place in places:
+        reason = obstacle or {True: "", False: "it is down", None: "it has left the cluster"}[nodes.get(place["node"])]
+        found_at = f"OpenWhisk's volumes in {place['directory']} on node {place['node']}"
+        if failure := reason or ("" if check_mode else remove_directory(release, keeper, place, timeout)):
+            result.volumes.append(place)
+            result.remaining.append(f"{found_at}, because {failure}; they hold API keys, so delete them there")
+        else:
+            result.removed.append(found_at)
 
     logs = {name: "it is down" for name, is_up in nodes.items() if not is_up}
     with_logs = [name for name, is_up in nodes.items() if is_up and may_have_logs(release, name)]
@@ -124,11 +143,11 @@ def _still_there(release: Release, left: Sequence[Found], timeout: float) -> Kub
     )
 
 
-def _retained_volumes(release: Release, own: Sequence[Found]) -> Iterator[str]:
+def _retained_volumes(release: Release, own: Sequence[Found], on_node: Sequence[str]) -> Iterator[str]:
     for claim in own:
         if claim.kind == "PersistentVolumeClaim" and (name := claim.item["spec"].get("volumeName")):
             volume = release.get(f"/api/v1/persistentvolumes/{name}")
-            if volume and volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain":
+            if volume and name not in on_node and volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain":
                 yield f"the PersistentVolume {name} of {name_of(claim.item)}, because its reclaim policy is Retain"
 
 

@@ -164,13 +164,17 @@ def _invoker(settings: Settings) -> Values:
     }
 
 
-def _persistence(settings: Settings) -> Values:
-    storage_class = settings["storage_class"]
-    persistence: Values = {"enabled": settings["persistence"], "hasDefaultStorageClass": not storage_class}
+def persistence_values(enabled: bool, storage_class: str) -> Values:
+    """The values that give the release its claims, of this class or of the default one."""
+    persistence: Values = {"enabled": enabled, "hasDefaultStorageClass": not storage_class}
     if storage_class:
         persistence["explicitStorageClass"] = storage_class
+    return {"k8s": {"persistence": persistence}}
+
+
+def _persistence(settings: Settings) -> Values:
     sizes = {part: {"persistence": {"size": f"{mib}Mi"}} for part, mib in settings["volume_sizes_mib"].items()}
-    return merged({"k8s": {"persistence": persistence}}, sizes)
+    return merged(persistence_values(settings["persistence"], settings["storage_class"]), sizes)
 
 
 def _probes() -> Values:

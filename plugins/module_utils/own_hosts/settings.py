@@ -84,7 +84,6 @@ def defaults(given: Mapping[str, Any], datanode_memory_mb: int, host: Host | Non
         # What works on any Kubernetes
         "eks_openwhisk_ingress_type": "NodePort",
         "eks_openwhisk_affinity": False,
-        "eks_openwhisk_persistence": bool(given.get("eks_openwhisk_storage_class")),
     }
     if host:
         found |= {

@@ -324,12 +324,14 @@ argument_specs:
         type: bool
         default: true
         description:
-          - Whether the database and the queues are stored on persistent volumes.
+          - Whether the database and the queues are stored on persistent volumes. Without them, a restart of CouchDB erases
+            all actions and keys, and its log has the API keys.
       eks_openwhisk_storage_class:
         type: str
         default: ''
         description:
-          - StorageClass of the volumes. If empty, the cluster's default is used.
+          - StorageClass of the volumes. If empty, the cluster's default is used, or V(lambdafs-node) if your own cluster
+            has none. V(lambdafs-node) stores them in a directory of one node.
       eks_openwhisk_volume_sizes_mib:
         type: dict
         default: {db: 16000, kafka: 8196, etcd: 1024, zookeeper: 256, redis: 256}

@@ -3,14 +3,6 @@
 - name: Load the OpenWhisk credentials
   ansible.builtin.import_tasks: inspect.yml
 
-- name: List the StorageClasses
-  kubernetes.core.k8s_info:
-    kubeconfig: "{{ __lambdafs_kubeconfig }}"
-    api_version: storage.k8s.io/v1
-    kind: StorageClass
-  register: __eks_openwhisk_classes
-  when: eks_openwhisk_persistence | bool
-
 - name: Check the nodes' addresses, the node port, Pod Security and the DNS Service
   lambdafs.cluster._openwhisk_admission_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
@@ -31,10 +23,11 @@
     quiet: true
   vars:
     __eks_openwhisk_problems: >-
-      {{ __eks_openwhisk_given | lambdafs.cluster._foreign_cluster_problems | list + __eks_openwhisk_admission.problems }}
+      {{ __eks_openwhisk_given | lambdafs.cluster._foreign_cluster_problems | list + __eks_openwhisk_admission.problems
+         + __eks_openwhisk_storage.problems }}
+    __eks_openwhisk_storage_facts: "{{ __eks_openwhisk_admission.storage }}"
     __eks_openwhisk_given:
       nodes: "{{ __eks_openwhisk_listed.nodes }}"
-      classes: "{{ __eks_openwhisk_classes.resources | default([]) }}"
       values: "{{ __eks_openwhisk_values }}"
       release: "{{ lambdafs_openwhisk_release }}"
       namespace: "{{ lambdafs_openwhisk_namespace }}"

@@ -13,7 +13,8 @@
     objects: >-
       {{ [lambdafs_openwhisk_release | lambdafs.cluster._namenode_messages]
          + ([__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [])
-         + ([__eks_openwhisk_log_keeper] if eks_openwhisk_kept_logs_mb | int > 0 else []) }}
+         + ([__eks_openwhisk_log_keeper] if eks_openwhisk_kept_logs_mb | int > 0 else []) + __eks_openwhisk_storage.objects }}
+    node_volumes: "{{ __eks_openwhisk_storage.place or omit }}"
     # The chart cannot disable its install-packages Job, which needs GitHub and npm. Only event providers need those packages
     skip_templates: >-
       {{ [] if eks_openwhisk_event_providers | bool else ['install-packages-job.yaml', 'install-packages-cm.yaml'] }}
@@ -22,7 +23,7 @@
     recreate_services: "{{ [__eks_openwhisk_service] if __eks_openwhisk_must_recreate else [] }}"
     image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ __eks_openwhisk_image_digests }}"
-    values: "{{ __eks_openwhisk_values }}"
+    values: "{{ __eks_openwhisk_values | combine(__eks_openwhisk_storage.chart_values, recursive=true) }}"
     secret_values: "{{ __eks_openwhisk_keys | lambdafs.cluster._secret_values(__eks_openwhisk_registry_password) }}"
     first_values: "{{ eks_openwhisk_values | lambdafs.cluster._first_values }}"
     initialized: "{{ omit if __eks_openwhisk_database == 'unknown' else __eks_openwhisk_database == 'initialized' }}"

@@ -11,6 +11,9 @@
     quiet: true
   when: eks_openwhisk_ingress_type == 'LoadBalancer' and 'eks_openwhisk_ingress_type' not in hostvars[inventory_hostname]
 
+- name: Check OpenWhisk's storage
+  ansible.builtin.import_tasks: check_storage.yml
+
 - name: Check that the queue may drop its surplus NameNode deployments
   ansible.builtin.import_tasks: check_surplus.yml
   vars:
@@ -22,7 +25,7 @@
       - path: "{{ __eks_openwhisk_dir }}"
         state: directory
         mode: "0700"
-      - "{{ __eks_openwhisk_identified.record | combine({'mode': '0600'}) }}"
+      - "{{ __eks_openwhisk_identified.record | combine({'mode': '0600', 'content': __eks_openwhisk_storage.record}) }}"
   when: not __lambdafs_on_aws
 
 - name: Save the OpenWhisk credentials on the control node

@@ -50,6 +50,9 @@
 - name: Inspect the cluster
   ansible.builtin.import_tasks: inspect_cluster.yml
 
+- name: Check OpenWhisk's storage
+  ansible.builtin.import_tasks: check_storage.yml
+
 - name: Preview the Helm upgrade
   ansible.builtin.import_tasks: chart.yml
   vars:

@@ -175,6 +175,22 @@ __eks_openwhisk_chart_path: >-
 __eks_openwhisk_has_cluster: "{{ __lambdafs_kubeconfig is file }}"
 __eks_openwhisk_live: "{{ __eks_openwhisk_secrets.resources | default([]) | lambdafs.cluster._installed_keys }}"
 __eks_openwhisk_database: "{{ __eks_openwhisk_cluster.database | default('unknown') }}"
+# Where the volumes are stored; see storage_plan in module_utils/openwhisk/storage.py
+__eks_openwhisk_storage_facts: "{{ __eks_openwhisk_cluster.storage }}"
+__eks_openwhisk_storage: "{{ __eks_openwhisk_storage_facts | lambdafs.cluster._storage_plan(__eks_openwhisk_storage_inputs) }}"
+__eks_openwhisk_storage_inputs:
+  persistence: "{{ eks_openwhisk_persistence | bool }}"
+  storage_class: "{{ eks_openwhisk_storage_class | lambdafs.cluster._or_empty }}"
+  k8s: "{{ eks_openwhisk_values.k8s | default({}, true) }}"
+  affinity: "{{ __eks_openwhisk_values.affinity }}"
+  on_aws: "{{ __lambdafs_on_aws }}"
+  kubeconfig: "{{ __lambdafs_kubeconfig }}"
+  namespace: "{{ lambdafs_openwhisk_namespace }}"
+  release: "{{ lambdafs_openwhisk_release }}"
+  key: "{{ __eks_openwhisk_keys.system }}"
+  keeper: "{{ __eks_openwhisk_log_keeper }}"
+  prefix: "{{ eks_openwhisk_namenode_prefix }}"
+  record: "{{ __eks_openwhisk_identified.record.content | default('{}') }}"
 __eks_openwhisk_found_empty: "{{ __eks_openwhisk_recovery.database | default('') == 'empty' }}"
 __eks_openwhisk_was_initialized: false
 __eks_openwhisk_tls_data:

@@ -64,7 +64,6 @@ class OwnCluster:
             "eks_openwhisk_iam_certificate": False,
             "eks_openwhisk_ingress_type": "NodePort",
             "eks_openwhisk_affinity": False,
-            "eks_openwhisk_persistence": False,
             "eks_openwhisk_chart_git": "",
             "eks_openwhisk_chart": str(self.root / "checkout/lab/charts/openwhisk"),
         }

@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest imp
 
 from tests.unit.plugins.module_utils.helm.test_values import CHART
 
-PASSWORD = "a*b/[c] $d&"
+SPECIAL_CHARACTERS = "a*b/[c] $d&"
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def test_the_job_hides_the_passwords_and_keeps_its_exit_code(chart, end, code):
     lines = ['echo "100% $COUCHDB_PASSWORD" >&2', 'printf %s "${OW_DB_INVOKER_PASSWORD:-published}"', end]
     script.write_text("\n".join(lines), encoding="ascii")
     hide_couchdb_secrets(chart)
-    environment = {"PATH": os.environ["PATH"], "COUCHDB_PASSWORD": PASSWORD}
+    environment = {"PATH": os.environ["PATH"], "COUCHDB_PASSWORD": SPECIAL_CHARACTERS}
     command = ["bash", "-c", f"set -e; . {script}"]
     result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     assert (result.returncode, result.stdout, result.stderr) == (code, "100% (hidden)\n(hidden)\n", "")

@@ -10,7 +10,9 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes import CONFIGURATION, KubernetesError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.identity import (
     Deployment,
+    identify,
     require_free_secrets,
+    require_recorded_release,
 )
 
 PLACE = {"uid": "1", "server": "https://kube", "namespace": "openwhisk", "release": "owdev"}
@@ -35,3 +37,22 @@ def test_other_names_an_installed_release_and_an_interrupted_installation_pass()
     check(NEW, "owdev-nginx", "owdev-whisk.auth")
     check(Deployment("key", b"renewed", PLACE), "owdev-nginx")
     check(Deployment("key", b"served", None), "owdev-nginx")
+
+
+def test_a_forgotten_namespace_is_rejected_while_the_release_exists():
+    secrets = {"secrets/owdev-whisk.auth": {"data": {"system": base64.b64encode(b"key")}}}
+    recorded = SimpleNamespace(name="owdev", namespace="mine", get=secrets.get, select=lambda *_query: [])
+    selected, deployment = SimpleNamespace(name="owdev", namespace="openwhisk"), Deployment("key", b"", PLACE)
+    require_recorded_release(recorded, recorded, deployment)
+    with pytest.raises(KubernetesError, match="lambdafs_openwhisk_namespace=mine"):
+        require_recorded_release(selected, recorded, deployment)
+    secrets.clear()
+    require_recorded_release(selected, recorded, deployment)
+
+
+@pytest.mark.parametrize(("uid", "is_kept"), [("1", True), ("2", False)])
+def test_the_recorded_volumes_belong_to_their_cluster(uid, is_kept):
+    namespace = json.dumps({"metadata": {"uid": uid}})
+    release = SimpleNamespace(name="owdev", namespace="openwhisk", server="", read=lambda _path: namespace)
+    deployment = Deployment("key", b"", PLACE | {"volumes": [{"node": "a", "directory": "/d"}]})
+    assert ("volumes" in json.loads(identify(release, deployment, uid))) == is_kept

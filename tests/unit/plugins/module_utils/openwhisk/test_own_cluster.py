@@ -176,20 +176,9 @@ def test_with_affinity_only_labeled_nodes_count():
 
 
 def test_what_the_cluster_lacks_is_named():
-    values = {
-        "k8s": {"persistence": {"enabled": True, "hasDefaultStorageClass": True}},
-        "affinity": {"enabled": True, "coreNodeLabel": "core"},
-    }
+    values = {"affinity": {"enabled": True, "coreNodeLabel": "core"}}
     found = {"values": values, "release": "owdev", "namespace": "openwhisk"}
-    default = {"metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}
-    assert (
-        list(
-            foreign_cluster_problems(
-                found | {"nodes": [node(1, role="core")], "classes": [default], "is_foreign": False}
-            )
-        )
-        == []
-    )
-    problems = foreign_cluster_problems(found | {"nodes": [node(1)], "classes": [], "is_foreign": True})
-    settings = ("lambdafs_openwhisk_namespace", "eks_openwhisk_storage_class", "eks_openwhisk_affinity")
+    assert list(foreign_cluster_problems(found | {"nodes": [node(1, role="core")], "is_foreign": False})) == []
+    problems = foreign_cluster_problems(found | {"nodes": [node(1)], "is_foreign": True})
+    settings = ("lambdafs_openwhisk_namespace", "eks_openwhisk_affinity")
     assert all(setting in problem for setting, problem in zip(settings, problems, strict=True))

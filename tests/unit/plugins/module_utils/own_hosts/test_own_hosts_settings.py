@@ -54,9 +54,13 @@ def test_the_defaults_leave_what_is_given():
     assert (alone["lambdafs_eks"], alone["ndb_datanode_data_device"], alone["ndb_mgmd_datanode_memory_mb"]) == (
         (False, "", 4000)
     )
-    given = {"lambdafs_kubeconfig": "x", "eks_openwhisk_storage_class": "local", "ndb_datanode_data_device": "/dev/sdb"}
+    given = {"lambdafs_kubeconfig": "x", "ndb_datanode_data_device": "/dev/sdb"}
     found = defaults(given, 0, None)
-    assert (found["lambdafs_eks"], found["eks_openwhisk_persistence"], found.keys() & given) == (True, True, set())
+    assert (found["lambdafs_eks"], found.keys() & given) == (True, set())
+
+
+def test_openwhisk_has_volumes_without_a_storage_class():
+    assert (setting_defaults() | defaults({"lambdafs_kubeconfig": "x"}, 0, None))["eks_openwhisk_persistence"] is True
 
 
 def test_playbooks_and_tags_of_aws_are_rejected():
