@@ -123,6 +123,6 @@ def _number(hostvars: Any, host: str, name: str) -> int:
 def _settings(plan: Plan, hostvars: Any, name: str, memory: int) -> dict[str, Any]:
     """The settings that one host, or the control node, gets as facts."""
     host = plan.hosts.get(name)
-    read = {*defaults({}, memory, host), "lambdafs_kubeconfig", "eks_openwhisk_storage_class"}
+    read = {*defaults({}, memory, host), "lambdafs_kubeconfig"}
     login = {"lambdafs_ssh_user": host.user} if host else {}
     return fixed_settings(plan.groups) | login | defaults(given(hostvars, name, read), memory, host)

@@ -114,7 +114,6 @@ def changes(user, since, allowed=()):
         ("playbooks/stop.yml", ["stop.yml", "lambdafs_cloud"]),
         ("site.yml --tags provision", ["provision"]),
         ("site.yml -e lambdafs_stop_after=8h -e lambdafs_client_count=3", ["lambdafs_stop_after", "client_lambdafs"]),
-        ("site.yml -e eks_openwhisk_persistence=true", ["eks_openwhisk_storage_class"]),
         ("site.yml -e lambdafs_size=paper", ["lambdafs_namenode_deployments"]),
         ("playbooks/backup.yml", ["site.yml", *HOSTS]),
     ],
