@@ -64,6 +64,7 @@ HARMLESS = {
     "a filter writes the message, and quotes no secret": {
         "eks_openwhisk/check_cluster: assert",
         "eks_openwhisk/check_settings: assert",
+        "eks_openwhisk/check_storage: assert",
         "eks_openwhisk/jar: assert",
         "eks_openwhisk/verify: assert",
         "experiment/main: assert",
