@@ -37,8 +37,8 @@ def run_removals(release: Release, purpose: str, specs: Mapping[str, Object], ti
     failures, started = {}, {}
     for node, spec in specs.items():
         try:
-            pod = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
-            started[node] = release.create("pods", pod)
+            item = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+            started[node] = release.create("pods", item)
         except KubernetesError as error:
             failures[node] = error.explanation or str(error)
 
