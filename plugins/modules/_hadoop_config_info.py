@@ -29,6 +29,9 @@ options:
       properties:
         description: Properties that the file must contain, by name. Other properties are ignored.
         type: dict
+      overrides:
+        description: The overrides that the file must have, as for M(lambdafs.cluster.hadoop_config), and no others.
+        type: dict
       format:
         description: Format of the properties in the file.
         type: str
@@ -92,6 +95,7 @@ def main() -> None:
                 "options": {
                     "path": {"type": "path", "required": True},
                     "properties": {"type": "dict"},
+                    "overrides": {"type": "dict"},
                     "format": {"type": "str", "choices": list(FORMATS)},
                     "content": {"type": "str"},
                     "line": {"type": "str"},
@@ -111,7 +115,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     files = module.params["files"]
-    hide_secrets_of(module, [file for file in files if file["properties"]])
+    hide_secrets_of(module, files)
     hide(module, module.no_log_values | {file["content"] for file in files if file["secret"] and file["content"]})
     module.check_mode = True
     module.exit_json(changed=False, differing=[file["path"] for file in files if differs(module, file)])

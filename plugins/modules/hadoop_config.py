@@ -28,6 +28,12 @@ options:
     description: >-
       Maps property names to values. Booleans are written as V(true) or V(false), and lists as comma-separated values.
     type: dict
+  overrides:
+    description:
+      - Properties that override the other definitions in the file, which are kept. They are appended with a comment.
+      - A later call with O(overrides) removes those that it does not list. A call without it keeps them.
+    type: dict
+    version_added: 0.11.0
   temporary_properties:
     description:
       - Properties that override those of each XML file, as for a point of an experiment.
@@ -35,7 +41,7 @@ options:
     type: dict
     version_added: 0.10.0
   files:
-    description: Several files to edit in one call. Use instead of O(path), O(format) and O(properties).
+    description: Several files to edit in one call. Use instead of O(path) and the options for that file.
     type: list
     elements: dict
     version_added: 0.2.0
@@ -53,6 +59,10 @@ options:
         description: The same as O(properties).
         type: dict
         required: true
+      overrides:
+        description: The same as O(overrides).
+        type: dict
+        version_added: 0.11.0
       owner:
         description: Owner of this file. Defaults to O(owner).
         type: str
@@ -112,6 +122,7 @@ def main() -> None:
             "path": {"type": "path"},
             "format": file_format,
             "properties": properties,
+            "overrides": properties,
             "temporary_properties": properties,
             "files": {
                 "type": "list",
@@ -120,6 +131,7 @@ def main() -> None:
                     "path": {"type": "path", "required": True},
                     "format": {**file_format, "required": True},
                     "properties": {**properties, "required": True},
+                    "overrides": properties,
                     "owner": {"type": "str"},
                     "group": {"type": "str"},
                     "mode": {"type": "raw"},
@@ -127,7 +139,7 @@ def main() -> None:
             },
         },
         required_one_of=[["path", "files"]],
-        mutually_exclusive=[["path", "files"]],
+        mutually_exclusive=[["path", "files"], ["overrides", "files"]],
         required_by={"path": ["format", "properties"]},
         add_file_common_args=True,
         supports_check_mode=True,

@@ -119,12 +119,14 @@ def test_vms_of_an_older_template_are_named_and_replaced_on_request(site):
 def test_namenodes_of_hopsfs_restart_one_at_a_time(site):
     namenodes = running(site, Component=NAMENODES)
     assert len(namenodes) == 2
-    before = [started(site, one) for one in namenodes]
-    changed = json.dumps({"driver_vm_properties": {"hdfs_site": {"dfs.namenode.handler.count": 11}}})
-    with answering([one["PrivateIpAddress"] for one in namenodes], NAMENODE_PORT) as seen:
-        site.play("site.yml", "--tags", "driver", "-e", changed).succeeded()
-    assert min(seen) == 1
-    assert all(now != then for now, then in zip([started(site, one) for one in namenodes], before, strict=True))
+    for properties in ({"hdfs_site": {"dfs.replication": 2}}, {}):
+        before = [started(site, one) for one in namenodes]
+        with answering([one["PrivateIpAddress"] for one in namenodes], NAMENODE_PORT) as seen:
+            site.play(
+                "site.yml", "--tags", "driver", "-e", json.dumps({"driver_vm_properties": properties})
+            ).succeeded()
+        assert min(seen) == 1
+        assert all(now != then for now, then in zip([started(site, one) for one in namenodes], before, strict=True))
 
 
 def benchmarks(site):

@@ -9,7 +9,7 @@
       conf = pathlib.Path(sys.argv[1]);
       sites = {name: {item.findtext('name'): item.findtext('value')
       for item in tree.parse(conf / f'{name}-site.xml').iter('property')} for name in ('hdfs', 'core')};
-      ndb = dict(line.split('=', 1) for line in (conf / 'ndb-config.properties').read_text().splitlines());
+      ndb = dict(line.split('=', 1) for line in (conf / 'ndb-config.properties').read_text().splitlines() if line[0] != '#');
       print(json.dumps({**sites, 'ndb': ndb}))
     expected_of:
       lambdafs:

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections import ChainMap
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..common.java_value import as_text
 from .hadoop_properties import NDB_CONFIG, hadoop_properties
 
 NAMES = {"hdfs_site": "hdfs-site.xml", "core_site": "core-site.xml", "ndb_config": NDB_CONFIG}
@@ -16,14 +16,14 @@ NAMES = {"hdfs_site": "hdfs-site.xml", "core_site": "core-site.xml", "ndb_config
 def hadoop_files(
     facts: dict[str, Any], role: str, directory: str, extra: Mapping[str, Any], group: str = "", only_user: str = ""
 ) -> list[dict[str, Any]]:
-    """Return the `path`, `format` and `properties` of each file.
+    """Return the `path`, `format`, `properties` and `overrides` of each file.
 
     Args:
         facts: as for `hadoop_properties`. Only the facts that the role needs are read, since Ansible computes each
             on first use.
         role: as for `hadoop_properties`.
         directory: where the files are stored.
-        extra: the user's properties, by kind of file.
+        extra: the user's properties, by kind of file. One that is null is neither overridden nor managed.
         group: the group that may read the database password and λFS's key. With it, each file gets its permissions.
         only_user: the user that may read them in place of that group, which may have other members.
     """
@@ -32,10 +32,14 @@ def hadoop_files(
     private = {"mode": "0640", **({"owner": only_user} if only_user else {"group": group})}
     for kind, name in NAMES.items():
         secret = kind == "ndb_config" or (kind == "hdfs_site" and role != "hopsfs")
+        given = extra.get(kind) or {}
+        unmanaged = {key for key in given if given[key] is None}
+        managed = hadoop_properties(facts, kind, role)
         file: dict[str, Any] = {
             "path": f"{directory}/{name}",
             "format": "properties" if kind == "ndb_config" else "xml",
-            "properties": hadoop_properties(ChainMap({"extra": extra.get(kind)}, facts), kind, role),
+            "properties": {key: value for key, value in managed.items() if key not in unmanaged},
+            "overrides": {key: as_text(given[key]) for key in sorted(given) if key not in unmanaged},
         }
         if group:
             file.update({"owner": "root", "group": "root", "mode": "0644", **(private if secret else {})})

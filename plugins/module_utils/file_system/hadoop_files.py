@@ -17,11 +17,6 @@ HIDDEN = "(hidden)"
 _SECRET = re.compile(r"(?i)passw(?:or)?d|secret|\.auth$")
 _EMPTY_XML = '<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n</configuration>\n'
 _TEMPORARY = "<!-- temporary: lambdafs.cluster -->"
-# An editor may have reformatted the line
-_TEMPORARY_LINE = re.compile(
-    rf"(?:^[ \t]*)?<property>\s*<name>[^<]*</name>\s*<value>[^<]*</value>\s*</property>\s*{_TEMPORARY}[ \t]*\r?\n?",
-    re.MULTILINE,
-)
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 # A key ends at the first unescaped whitespace, = or :
 _KEY = re.compile(r"[ \t\f]*((?:\\.|[^\\ \t\f=:])*)[ \t\f]*[=:]?[ \t\f]*", re.DOTALL)
@@ -46,9 +41,14 @@ def parse(text: str, file_format: str) -> dict[str, str]:
     Raises:
         UnreadableFile: it is not of this format.
     """
+    return dict(definitions(text, file_format))
+
+
+def definitions(text: str, file_format: str) -> list[tuple[str, str]]:
+    """Each name and value in a file, including those that a later definition overrides. Raises like `parse`."""
     if file_format == "xml":
-        return {found.name: found.value for found in _find_xml(text)}
-    return {name: value for _line, name, value in _logical_lines(text) if name is not None}
+        return [(found.name, found.value) for found in _find_xml(text)]
+    return [(name, value) for _line, name, value in logical_lines(text) if name is not None]
 
 
 def edit(text: str | None, file_format: str, wanted: Mapping[str, str]) -> str:
@@ -75,20 +75,41 @@ def with_temporary(text: str, properties: Mapping[str, str]) -> str:
     """
     if not properties:
         return text
-    reader = _read_xml(text)
-    if final := [found.name for found in reader.found if found.name in properties and found.final == "true"]:
+    if final := [found.name for found in _find_xml(text) if found.name in properties and found.final == "true"]:
         raise UnreadableFile(f"it marks {final[0]} as final, expected a property that can be overridden")
-    lines = (
-        f"    <property><name>{escape(name)}</name><value>{escape(value)}</value></property> {_TEMPORARY}\n"
-        for name, value in properties.items()
-    )
-    start, end, addition = _addition(reader, "".join(lines).encode())
-    return (reader.source[:start] + addition + reader.source[end:]).decode("utf-8")
+    return append_xml(text, "".join(marked_element(name, value, _TEMPORARY) for name, value in properties.items()))
 
 
 def without_temporary(text: str) -> str:
     """The text without what `with_temporary` has added."""
-    return _TEMPORARY_LINE.sub("", text)
+    return marked_pattern(_TEMPORARY).sub("", text)
+
+
+def marked_element(name: str, value: str, mark: str) -> str:
+    """A line of XML with a property and a comment."""
+    return f"    <property><name>{escape(name)}</name><value>{escape(value)}</value></property> {mark}\n"
+
+
+def marked_pattern(mark: str) -> re.Pattern[str]:
+    """Matches a `marked_element`, even if an editor has reformatted it."""
+    return re.compile(
+        rf"(?:^[ \t]*)?<property>\s*<name>[^<]*</name>\s*<value>[^<]*</value>\s*</property>\s*{mark}[ \t]*\r?\n?",
+        re.MULTILINE,
+    )
+
+
+def append_xml(text: str, lines: str) -> str:
+    """XML with these lines at the end of its root element."""
+    if not lines:
+        return text
+    reader = _read_xml(text)
+    start, end, addition = _addition(reader, lines.encode())
+    return (reader.source[:start] + addition + reader.source[end:]).decode("utf-8")
+
+
+def property_text(name: str, value: str, file_format: str) -> str:
+    """The lines that `edit` appends for a new property."""
+    return _property_element(name, value) if file_format == "xml" else f"{property_line(name, value)}\n"
 
 
 def diff_text(properties: Mapping[str, str], before: Mapping[str, str] | None = None) -> str:
@@ -223,7 +244,7 @@ def _addition(reader: _Reader, new: bytes) -> tuple[int, int, bytes]:
     return line_start, line_start, new
 
 
-def _logical_lines(text: str) -> list[tuple[str, str | None, str]]:
+def logical_lines(text: str) -> list[tuple[str, str | None, str]]:
     """Lines as Java joins them: the text with its line ends, the name (None for a comment or blank line), the value."""
     lines: list[tuple[str, str | None, str]] = []
     rest = re.findall(r"[^\r\n]*(?:\r\n|\r|\n)|[^\r\n]+$", text)
@@ -285,7 +306,7 @@ def property_line(name: str, value: str) -> str:
 
 
 def _edit_properties(text: str, wanted: Mapping[str, str]) -> str:
-    lines = _logical_lines(text)
+    lines = logical_lines(text)
     kept = [
         raw if name is None or name not in wanted else f"{property_line(name, wanted[name])}\n"
         for raw, name, _value in lines

@@ -112,10 +112,10 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
             (URL up to the deployment's number; empty leaves what the file has), `own_address`, `namenodes` (HopsFS's,
             `host:port` each), `ndb_connectstring`, `ndb_sql_host`, `ndb_sql_port`, `ndb_user`, `ndb_password` (empty
             leaves what the file has), `ndb_database`, `conf_dir`, `dal_jar` (path of NDB's storage driver; empty where
-            the class path has it), `extra` (merged last; null leaves what the file has). Optional: for λFS's clients
-            `random_http_percent` and `straggler_mitigation`, for HopsFS `hopsfs_cache` and `hopsfs_handlers`;
-            `namenode_cache`, `write_only_deployments`, `access_time_precision_ms` and `ndb_datanodes` (`host:port`
-            each); `namenode_key` (empty leaves what the file has).
+            the class path has it). Optional: for λFS's clients `random_http_percent` and `straggler_mitigation`, for
+            HopsFS `hopsfs_cache` and `hopsfs_handlers`; `namenode_cache`, `write_only_deployments`,
+            `access_time_precision_ms` and `ndb_datanodes` (`host:port` each); `namenode_key` (empty leaves what the
+            file has).
         kind: one of KINDS.
         role: one of ROLES: a client or a NameNode of λFS, or any VM of HopsFS.
 
@@ -130,8 +130,7 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
         raise ValueError(f"kind is {kind!r}, expected one of {', '.join(KINDS)}")
     if role not in ROLES:
         raise ValueError(f"role is {role!r}, expected one of {', '.join(ROLES)}")
-    generated = {"hdfs_site": _hdfs_site, "core_site": _core_site, "ndb_config": _ndb_config}[kind](facts, role)
-    wanted = {**generated, **(facts.get("extra") or {})}
+    wanted = {"hdfs_site": _hdfs_site, "core_site": _core_site, "ndb_config": _ndb_config}[kind](facts, role)
     return {name: as_text(wanted[name]) for name in sorted(wanted) if wanted[name] is not None}
 
 

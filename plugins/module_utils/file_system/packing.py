@@ -169,15 +169,13 @@ def _without_secrets(path: Path, redactor: Redactor) -> bytes:
     ):
         return content
     try:
-        properties = hadoop_files.parse(text, _FORMATS[path.suffix])
+        definitions = hadoop_files.definitions(text, _FORMATS[path.suffix])
     except hadoop_files.UnreadableFile as error:
         raise BundleError(
             f"{path} may hold a secret and cannot be parsed ({error}), expected a configuration file: "
             "repair it, or move it out of that directory"
         ) from error
     secrets = {
-        name: ""
-        for name, value in properties.items()
-        if value and (hadoop_files.is_secret(name) or redactor.finds(value))
+        name: "" for name, value in definitions if value and (hadoop_files.is_secret(name) or redactor.finds(value))
     }
     return hadoop_files.edit(text, _FORMATS[path.suffix], secrets).encode() if secrets else content

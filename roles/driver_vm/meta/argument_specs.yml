@@ -99,7 +99,7 @@ argument_specs:
         default: {}
         description:
           - Additional or overriding Hadoop properties, in the dictionaries V(hdfs_site), V(core_site) and V(ndb_config).
-          - A property set to null is left unchanged in the file.
+          - Removing a property restores the earlier value or its absence. The role does not write one that is null.
       driver_vm_zookeeper_port:
         type: int
         description:

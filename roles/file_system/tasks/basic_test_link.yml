@@ -23,7 +23,9 @@
     path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty }}"
     format: xml
     mode: o-rwx # it gets the NameNodes' key
-    properties: >-
-      {{ _driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})
-         | lambdafs.cluster._hadoop_properties('hdfs_site', 'client') }}
+    properties: "{{ __file_system_site.properties }}"
+    overrides: "{{ __file_system_site.overrides }}"
+  vars:
+    __file_system_site: >-
+      {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client', driver_vm_conf_dir, driver_vm_properties) | first }}
   when: __file_system_test_config.stat.exists and not __file_system_test_config.stat.islnk

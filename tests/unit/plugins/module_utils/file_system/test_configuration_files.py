@@ -34,12 +34,19 @@ def test_without_a_group_the_task_sets_the_permissions():
         "path",
         "format",
         "properties",
+        "overrides",
     }
 
 
 def test_extra_properties_go_into_their_own_file():
     files = hadoop_files(FACTS, "hopsfs", "/c", {"core_site": {"mine": 1}, "hdfs_site": None})
-    assert [file["properties"].get("mine") for file in files] == [None, "1", None]
+    assert [file["overrides"] for file in files] == [{}, {"mine": "1"}, {}]
+
+
+def test_a_null_property_is_not_written():
+    extra = {"core_site": {"fs.default.name": None, "mine": None, "list": ["a", True]}}
+    _site, core, _ndb = hadoop_files(FACTS, "hopsfs", "/c", extra)
+    assert ("fs.default.name" in core["properties"], core["overrides"]) == (False, {"list": "a,true"})
 
 
 def test_drift_names_each_file_that_differs_and_its_properties():

@@ -190,20 +190,6 @@ def test_unknown_values_are_not_changed(fact: str, kind: str, name: str) -> None
     assert name not in hadoop_properties({**FACTS, fact: ""}, kind, "client")
 
 
-def test_extra_properties_win_and_null_omits_one() -> None:
-    extra = {
-        "serverless.tcp.port": 6100,
-        "serverless.udp.enabled": True,
-        "serverless.udp.port": None,
-        "own": ["a", "b"],
-    }
-    created = hadoop_properties({**FACTS, "extra": extra}, "hdfs_site", "client")
-    assert created["serverless.tcp.port"] == "6100"
-    assert created["serverless.udp.enabled"] == "true"
-    assert "serverless.udp.port" not in created
-    assert created["own"] == "a,b"
-
-
 @pytest.mark.parametrize(
     ("facts", "kind", "role", "message"),
     [

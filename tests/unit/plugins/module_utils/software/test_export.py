@@ -76,6 +76,12 @@ def test_a_property_with_a_secret_of_the_settings_is_emptied(driver, tmp_path):
     assert files(tmp_path / "a.tar.gz")["hadoop/etc/hadoop/a.properties"] == "a=\nb=4\n"
 
 
+def test_a_secret_that_a_later_definition_overrides_is_emptied(driver, tmp_path):
+    (driver.hadoop_home / "etc/hadoop/a.properties").write_text("password=hunter2\npassword=\n", encoding="utf-8")
+    packed(driver, tmp_path)
+    assert "hunter2" not in str(files(tmp_path / "hadoop-lambdafs.tar.gz"))
+
+
 def test_the_same_files_give_the_same_archives(driver, tmp_path):
     first = packed(driver, tmp_path)
     os.utime(driver.hadoop_home / "bin/hdfs", (1, 1))
