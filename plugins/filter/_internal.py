@@ -60,7 +60,6 @@ from ..module_utils.experiment.lost_vms import compare_vms
 from ..module_utils.experiment.tuning import deployment_tuning
 from ..module_utils.file_system.configuration_files import hadoop_drift, hadoop_files
 from ..module_utils.file_system.driver_plan import driver_steps
-from ..module_utils.file_system.hadoop_properties import hadoop_properties
 from ..module_utils.file_system.jar_source import jar_source
 from ..module_utils.file_system.role_checks import format_problems, hopsfs_namenode_problems
 from ..module_utils.file_system.upstream_home import can_replace_home
@@ -214,7 +213,6 @@ FUNCTIONS: list[Callable[..., Any]] = [
     gpg_key_listing,
     hadoop_drift,
     hadoop_files,
-    hadoop_properties,
     has_replacement,
     hopsfs_namenode_problems,
     host_variables,

@@ -12,6 +12,7 @@ from typing import Any
 from ..benchmark.manifest import without_secrets
 from ..file_system.hadoop_config import ENCODINGS, read_config
 from ..file_system.hadoop_files import parse, without_temporary
+from ..file_system.hadoop_overrides import without_overrides
 
 File = Mapping[str, Any]
 
@@ -63,7 +64,8 @@ def _applied(files: Sequence[File], texts: Iterable[str | None]) -> dict[str, An
     """The properties once the desired ones are written, so the values of an interrupted experiment do not count."""
     found = {}
     for file, text in zip(files, texts, strict=True):
-        properties = {**(parse(without_temporary(text), file["format"]) if text else {}), **file["properties"]}
+        kept = parse(without_overrides(without_temporary(text), file["format"]), file["format"]) if text else {}
+        properties = {**kept, **file["properties"], **file["overrides"]}
         found[Path(file["path"]).name] = without_secrets(
             {key: properties[key] for key in sorted({*properties} - _IGNORED)}
         )

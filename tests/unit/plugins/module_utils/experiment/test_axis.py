@@ -11,6 +11,7 @@ import tracemalloc
 from operator import itemgetter
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.common.java_value import as_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.axis import DEPLOYMENT_AXES, deployment_axis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError, read_experiment
@@ -124,7 +125,7 @@ def test_a_setting_as_an_axis_gives_the_properties_of_that_setting(name, value):
     (point,) = points(f"{LAMBDAFS}axis: {{lambdafs_{name}: {value}}}")
     for role, key in {"client": "properties", "namenode": "namenode_properties"}.items():
         as_setting = hadoop_properties(facts | {name: value}, "hdfs_site", role)
-        as_axis = hadoop_properties(facts | {"extra": point[key]}, "hdfs_site", role)
+        as_axis = hadoop_properties(facts, "hdfs_site", role) | {one: as_text(text) for one, text in point[key].items()}
         assert as_setting.items() <= as_axis.items()
     assert point["changes_release"] == ("write_only" in point["load"]) == (name == "write_only_deployments")
 

@@ -86,7 +86,7 @@ def test_a_label_that_would_not_stay_text_is_rejected(label):
 
 
 def parts(live=None, desired=None, client=None, **namenodes):
-    file = {"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {"capacity": "1"}}
+    file = {"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {"capacity": "1"}, "overrides": {}}
     return build_parts(
         {"checksum": "a", "libraries": {}, "program_checksum": "b", **(client or {})},
         [{**file, "properties": desired or file["properties"]}],
@@ -102,7 +102,11 @@ def parts(live=None, desired=None, client=None, **namenodes):
         {"client": {"libraries": {}, "program_checksum": "x"}},
         {"deployments": [{"code_sha256": "x"}]},
         {"images": ["x"]},
-        {"files": [{"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {"capacity": "2"}}]},
+        {
+            "files": [
+                {"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {}, "overrides": {"capacity": "2"}}
+            ]
+        },
         {"desired": {"capacity": "2"}},
         {"live": {"edited": "by hand"}},
     ],
@@ -120,7 +124,7 @@ def test_an_interrupted_axis_a_new_address_and_a_new_secret_do_not(name):
 
 
 def test_the_temporary_property_of_an_interrupted_axis_does_not_either(tmp_path):
-    file = {"path": str(tmp_path / "hdfs-site.xml"), "format": "xml", "properties": {"capacity": "1"}}
+    file = {"path": str(tmp_path / "hdfs-site.xml"), "format": "xml", "properties": {"capacity": "1"}, "overrides": {}}
     text = with_temporary(edit(None, "xml", {"capacity": "1"}), {"serverless.mine": "2"})
     (tmp_path / "hdfs-site.xml").write_text(text, encoding="utf-8")
     assert parts(files=[file]) == parts()
