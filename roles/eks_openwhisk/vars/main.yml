@@ -68,12 +68,21 @@ __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
   {{ eks_openwhisk_tls_names
      | lambdafs.cluster._certificate_names(__eks_openwhisk_service, lambdafs_openwhisk_namespace, lambdafs_region,
-                                           __eks_openwhisk_api_address or __eks_openwhisk_certified) }}
+                                           __eks_openwhisk_api_address or __eks_openwhisk_kept_addresses) }}
 # The API's IP address, once this run knows it, and the IP addresses in the certificate
 __eks_openwhisk_api_address: "{{ lambdafs_openwhisk_api_host | default('') | lambdafs.cluster._address_in }}"
 __eks_openwhisk_certified: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path) | community.crypto.x509_certificate_info
      | lambdafs.cluster._certified_addresses if __eks_openwhisk_certificate_path is file else [] }}
+# Until then, the certificate keeps the address that the Service has, but none that eks_openwhisk_tls_names used to list.
+# The only address of a node port's certificate is the API's, so the nodes are not queried for it
+__eks_openwhisk_kept_addresses: >-
+  {{ __eks_openwhisk_certified
+     if __eks_openwhisk_certified | length
+        <= __eks_openwhisk_services | map(attribute='spec.type') | select('eq', 'NodePort') | length
+        or not __eks_openwhisk_present_host
+     else __eks_openwhisk_present_host | lambdafs.cluster._address_in | intersect(__eks_openwhisk_certified) }}
+__eks_openwhisk_present_host: "{{ eks_openwhisk_api_host or _eks_openwhisk_found_host }}"
 __eks_openwhisk_iam_prefix: "{{ lambdafs_cluster_name }}-{{ lambdafs_region }}-openwhisk"
 
 # Values of the release
