@@ -24,22 +24,26 @@ def jar_source(settings: Mapping[str, Any], tags: Mapping[str, str]) -> dict[str
     """Select the jar.
 
     Args:
-        settings: `jar`, `checksum`, `main_class`, `software` (the value of lambdafs_software) and `is_remote`
-            (whether a host other than the control node calls OpenWhisk).
+        settings: `jar`, `checksum`, `main_class`, `software` (the value of lambdafs_software), `is_remote`
+            (whether a host other than the control node calls OpenWhisk) and `deploys_bundle` (whether the run deploys
+            the software that it names, unlike a restart or a benchmark, which keeps the remembered jar).
         tags: the tags of the security group.
 
     Returns:
         `path` on that host, empty for the jar of its Hadoop; `checksum`, empty if any is accepted; `url` to download
-        or `upload` to copy, if any; `source` to remember; `is_remembered`; and `known_tags`, the tags unless this run
-        deploys another bundle.
+        or `upload` to copy, if any; `source` to remember; `is_remembered`; `is_discarded`, whether the remembered jar
+        is to be forgotten; and `known_tags`, the tags unless this run deploys another bundle.
 
     Raises:
         ValueError: the file on the control node is not the expected jar, or the bundle or a tag cannot be read.
     """
     given, checksum = (settings["jar"] or "").strip(), settings["checksum"]
-    stored = _stored((settings["software"] or "").strip(), tags)
+    software = (settings["software"] or "").strip()
+    stored = _stored(software, tags)
+    is_discarded = bool(stored and not given and software and settings["deploys_bundle"])
+    is_remembered = bool(stored and not given and not is_discarded)
     source = "" if given == NONE else given
-    if stored and not given:
+    if stored and is_remembered:
         source, checksum = stored["source"], checksum or stored["checksum"].partition(":")[2]
     elif source and settings["is_remote"] and not is_url(source) and (local := _local_file(source)):
         source, checksum = f"{_LOCAL}{local}", _verified(local, checksum, settings["main_class"])
@@ -54,7 +58,8 @@ def jar_source(settings: Mapping[str, Any], tags: Mapping[str, str]) -> dict[str
         "url": source if is_url(source) else "",
         "upload": str(upload) if upload and sha256_of(upload) == checksum else "",
         "source": source,
-        "is_remembered": bool(stored and not given),
+        "is_remembered": is_remembered,
+        "is_discarded": is_discarded,
         "known_tags": tags if stored else {},
     }
 

@@ -42,53 +42,45 @@
     quiet: true
   when: __eks_openwhisk_responds
 
-- name: Register the jar, and stop the outdated NameNodes
-  ansible.builtin.import_tasks: register.yml
+- name: Prepare the NameNode jar and the clients
+  ansible.builtin.import_tasks: prepare_actions.yml
 
-- name: End the role in check mode
-  ansible.builtin.meta: end_role
-  when: ansible_check_mode
+- name: Save the NameNodes' jar and JVM options if this run changes them
+  ansible.builtin.include_tasks: save_jar.yml
+  vars:
+    __eks_openwhisk_replaced: >-
+      {{ _eks_openwhisk_registered.deployments | rejectattr('code_sha256', 'eq', _driver_vm_jar.checksum) }}
+  when:
+    - not ansible_check_mode
+    - >-
+      __eks_openwhisk_replaced | length > 0
+      or __eks_openwhisk_cluster.jvm_options_sha256 != __eks_openwhisk_jvm_options | hash('sha256')
 
-- name: Invoke a NameNode
-  lambdafs.cluster._whisk_namenode_probe:
-    api_host: "{{ lambdafs_openwhisk_api_host }}"
-    ca_file: "{{ __eks_openwhisk_ca }}"
-    key: "{{ _eks_openwhisk_namenode_key }}"
-    action: "{{ eks_openwhisk_namenode_prefix }}0"
-    timeout: 0
-  register: __eks_openwhisk_first_answer
-  connection: "{{ __eks_openwhisk_client_connection }}"
-  delegate_to: "{{ eks_openwhisk_client }}"
-
-# After a Java Error, the image's runtime never responds. Only the log distinguishes that from a slow start
-- name: Find out why the NameNode has not responded
-  when: __eks_openwhisk_first_answer.problem | length > 0
+- name: Try the jar and the JVM options
   block:
-    - name: Fail if the NameNode has logged a failed start
-      lambdafs.cluster._openwhisk_namenode_diagnosis: &diagnosis
-        kubeconfig: "{{ __lambdafs_kubeconfig }}"
-        namespace: "{{ lambdafs_openwhisk_namespace }}"
-        release: "{{ lambdafs_openwhisk_release }}"
-        since: "{{ __eks_openwhisk_first_answer.began }}"
-        timeout: 10
+    - name: Apply the NameNodes' jar and JVM options
+      ansible.builtin.import_tasks: update_actions.yml
 
-    - name: Wait for the NameNode to respond
-      lambdafs.cluster._whisk_namenode_probe:
-        api_host: "{{ lambdafs_openwhisk_api_host }}"
-        ca_file: "{{ __eks_openwhisk_ca }}"
-        key: "{{ _eks_openwhisk_namenode_key }}"
-        action: "{{ eks_openwhisk_namenode_prefix }}0"
-        timeout: "{{ eks_openwhisk_pod_start_timeout }}"
-      register: __eks_openwhisk_last_answer
-      connection: "{{ __eks_openwhisk_client_connection }}"
-      delegate_to: "{{ eks_openwhisk_client }}"
+    - name: Stop the NameNodes that have an old jar or old JVM options
+      ansible.builtin.import_tasks: stop_namenodes.yml
 
-    - name: Fail with the NameNode's exception
-      lambdafs.cluster._openwhisk_namenode_diagnosis:
-        <<: *diagnosis
-        failure: "{{ __eks_openwhisk_last_answer.problem }}"
-      when: __eks_openwhisk_last_answer.problem | length > 0
+    - name: Check that a NameNode starts
+      ansible.builtin.include_tasks: invoke_namenode.yml
+      when: not ansible_check_mode
+  rescue:
+    - name: Roll back the jar and the JVM options
+      ansible.builtin.include_tasks: roll_back_jar.yml
+      vars:
+        __eks_openwhisk_jar_failure: "{{ ansible_failed_result | lambdafs.cluster._failure_text | regex_replace('[.]$', '') }}"
+
+# Only a jar that has started is remembered, so after an interrupted run, the next one returns to the previous jar
+- name: Record the NameNode jar
+  ansible.builtin.import_tasks: record_jar.yml
+
+- name: Delete the saved NameNode jar
+  ansible.builtin.import_tasks: delete_saved_jar.yml
 
 - name: Report the jar that the NameNode runs
   ansible.builtin.debug:
     msg: "{{ eks_openwhisk_namenode_prefix }}0 has responded, with the jar {{ _driver_vm_jar.checksum[:12] }}"
+  when: not ansible_check_mode

@@ -4,8 +4,11 @@
   ansible.builtin.include_tasks: status.yml
   when: _eks_openwhisk_registered is not defined
 
-- name: Select the NameNode jar
+- name: Select the NameNode jar unless this run has registered one
   ansible.builtin.import_tasks: select_jar.yml
+  vars:
+    __eks_openwhisk_only_inspects: true
+  when: __eks_openwhisk_jar is not defined
 
 - name: Compute the checksum of the selected NameNode jar
   ansible.builtin.include_tasks:

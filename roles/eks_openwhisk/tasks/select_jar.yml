@@ -11,3 +11,6 @@
       main_class: "{{ eks_openwhisk_namenode_main }}"
       software: "{{ lambdafs_software | lambdafs.cluster._local_source }}"
       is_remote: "{{ eks_openwhisk_client != 'localhost' }}"
+      deploys_bundle: >-
+        {{ hostvars['localhost'].__lambdafs_scope.playbook | default('') in ['site', 'namenode_jar']
+           and not __eks_openwhisk_only_inspects | default(false) }}

@@ -83,7 +83,8 @@ def test_an_edited_tag_is_named():
 
 def register(jar, tags=None, **others):
     """The selected jar, and the tags afterwards."""
-    settings = {"jar": str(jar), "checksum": "", "main_class": "a.Main", "software": "", "is_remote": True, **others}
+    settings = {"jar": str(jar), "checksum": "", "main_class": "a.Main", "software": "", "is_remote": True}
+    settings |= {"deploys_bundle": False, **others}
     tags = tags or {}
     found = jar_source(settings, tags)
     record = {JAR: {"source": found["source"], "checksum": f"sha256:{found['checksum']}"}}
@@ -126,6 +127,17 @@ def test_none_or_another_bundle_discards_the_jar(jar, tmp_path):
     for digit, is_kept in (("b", True), ("d", False)):
         (tmp_path / "SHA256SUMS").write_text(f"{digit * 64}  {HADOOP}\n")
         assert register("", tags, software=str(tmp_path))[0]["is_remembered"] is is_kept
+
+
+@pytest.mark.parametrize("is_bundled", [True, False])
+def test_deploying_the_same_software_again_discards_the_jar(jar, tmp_path, is_bundled):
+    (tmp_path / "SHA256SUMS").write_text(f"{'b' * 64}  {HADOOP}\n")
+    named = {"software": str(tmp_path) if is_bundled else "none", "deploys_bundle": True}
+    first, tags = register(jar, changed_tags(B if is_bundled else {}, {}), **named)
+    assert register("", tags, deploys_bundle=True)[0]["path"] == first["path"] != ""
+    found, after = register("", tags, **named)
+    assert (found["path"], found["checksum"], JAR in decode(after)) == ("", "", False)
+    assert (found["is_discarded"], found["known_tags"]) == (True, tags), "the role needs both to update the record"
 
 
 @pytest.mark.parametrize("wrong", [{"main_class": "b.Other"}, {"checksum": "0" * 64}])
