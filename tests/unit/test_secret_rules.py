@@ -48,8 +48,9 @@ HARMLESS = {
         "eks_openwhisk/capacity: _openwhisk_capacity_info",
         "eks_openwhisk/chart: debug",
         "eks_openwhisk/prepare: k8s",
-        "eks_openwhisk/register: whisk_deployments",
+        "eks_openwhisk/roll_back_jar: fail",
         "eks_openwhisk/uninstall: _openwhisk_uninstall",
+        "eks_openwhisk/update_actions: whisk_deployments",
         "file_system/basic_test: _hopsfs_namespace_info",
     },
     "only if the source is no URL with a login": {

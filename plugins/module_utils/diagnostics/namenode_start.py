@@ -19,10 +19,7 @@ _CAUSE = "Caused by: "
 # A trace ends at the next entry of log4j or the garbage collector, or at the runtime's marker
 _NEXT_ENTRY = re.compile(r"\d+[-.]\d+|XXX_THE_END")
 _JVM_LINES = 4
-_ADVICE = (
-    "The jar and the JVM options stay deployed: correct them, and run namenode_jar.yml again. "
-    "support_bundle.yml collects the full log"
-)
+_ADVICE = "support_bundle.yml collects the full log"
 
 
 def start_problem(logs: Evidence, failure: str) -> str:

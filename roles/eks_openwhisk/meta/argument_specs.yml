@@ -366,7 +366,7 @@ argument_specs:
         default: ''
         description:
           - The NameNode jar, as a URL, or a path on the control node or on O(eks_openwhisk_client).
-          - If empty, a deployment keeps the jar that it was last given, until it gets another software bundle.
+          - If empty, a deployment keeps the jar that it was last given, until C(site.yml) or C(namenode_jar.yml) gets a bundle.
           - Otherwise, and with V(none), the jar of the λFS build on O(eks_openwhisk_client) is used, from upstream's AMI or the
             Hadoop archive.
       eks_openwhisk_namenode_jar_checksum:
