@@ -41,7 +41,7 @@ def cluster_plan(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
         ValueError: as `capacity_plan`.
     """
     label, installed = given["node_label"], given["installed_pool_memory_mb"]
-    selected = [node for node in given["cluster_nodes"] if label in ("", _labels(node).get("openwhisk-role"))]
+    selected = _labeled(given["cluster_nodes"], label)
     if not selected:
         raise ValueError(
             f"none of the {len(given['cluster_nodes'])} Kubernetes nodes has the label openwhisk-role={label}, "
@@ -49,7 +49,7 @@ def cluster_plan(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
             if label
             else "the Kubernetes cluster has no nodes, expected one for the NameNodes: add it"
         )
-    suitable = [node for node in selected if not _taint(node) and not _platform(node)]
+    suitable = namenode_nodes(selected, label)
     available = _capacity([node for node in suitable if not _outage(node)], label, given["invoker_memory_mb"])
     planned = _capacity(suitable, label, given["invoker_memory_mb"]) if installed else available
     reasons = {name_of(node): _taint(node) or _platform(node) or _outage(node) for node in selected}
@@ -97,6 +97,15 @@ def volume_candidates(nodes: Sequence[Mapping[str, Any]]) -> list[dict[str, str]
         if is_node_ready(node) and not node.get("spec", {}).get("unschedulable")
         if _taints(node).keys() <= {ROLE} and not _platform(node)
     ]
+
+
+def namenode_nodes(nodes: Sequence[Mapping[str, Any]], label: str) -> list[Mapping[str, Any]]:
+    """The nodes that can run NameNodes, also if they are down or cordoned. An empty `label` selects all."""
+    return [node for node in _labeled(nodes, label) if not _taint(node) and not _platform(node)]
+
+
+def _labeled(nodes: Sequence[Mapping[str, Any]], label: str) -> list[Mapping[str, Any]]:
+    return [node for node in nodes if label in ("", _labels(node).get(ROLE))]
 
 
 def _capacity(nodes: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) -> Nodes:
