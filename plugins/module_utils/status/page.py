@@ -58,7 +58,8 @@ def status_page(report: Report) -> str:
     title = f"Cluster {report['cluster']} {place}"
     if not report["deployed"]:
         return f"{title}: nothing is deployed"
-    sections = [section(report) for section in SECTIONS]
+    problems = text_of(Part("Problems", notes=report["problems"])) if report.get("problems") else []
+    sections = [problems, *(section(report) for section in SECTIONS)]
     return "\n".join([title, *(line for section in sections if section for line in ["", *section])])
 
 

@@ -27,16 +27,17 @@ class Verdict:
     """The problems that need attention, one line each."""
 
 
-def verdict(report: Report) -> Verdict:
-    """Return the verdict on a deployment."""
-    cluster = report["cluster"]
-    if not report["deployed"]:
-        return Verdict("off", f"{cluster} is not deployed", [])
-    unfinished = report.get("unfinished", [])
+def status_with_problems(report: Report, others: Iterable[str] = ()) -> dict[str, Any]:
+    """Return the report with the list `problems`, which every format shows.
+
+    Args:
+        report: has all of its other parts.
+        others: the problems that no part of the report shows, such as drift from the inventory.
+    """
     deadline = report.get("deadline", {})
     problems = [
-        *(f"unfinished {one['operation']}: {one['state']}" for one in unfinished),
-        *report.get("problems", []),
+        *(f"unfinished {one['operation']}: {one['state']}" for one in report.get("unfinished", [])),
+        *others,
         *([deadline["text"]] if deadline.get("state") in ("failed", "unarmed") else []),
         *ensemble_problems(report["zookeeper"]),
         *database_problems(report["ndb"]),
@@ -44,6 +45,15 @@ def verdict(report: Report) -> Verdict:
         *report.get("software", {}).get("problems", []),
         *scaling_problems(report["scaling_groups"]),
     ]
+    return {**report, "problems": problems if report["deployed"] else []}
+
+
+def verdict(report: Report) -> Verdict:
+    """Return the verdict on a deployment, from the result of `status_with_problems`."""
+    cluster = report["cluster"]
+    if not report["deployed"]:
+        return Verdict("off", f"{cluster} is not deployed", [])
+    unfinished, problems = report.get("unfinished", []), report.get("problems", [])
     vms = [vm for tier in report["tiers"] for vm in tier["vms"]]
     if vms and not any(vm["state"] in ("pending", "running") for vm in vms):
         return Verdict("off", f"{cluster} is unavailable: its VMs are stopped", problems)

@@ -79,8 +79,8 @@ __status_report: >-
               {'software': groups['all']
                  | lambdafs.cluster._build_report(hostvars, '_driver_vm_build', _eks_openwhisk_jars | default({})),
                'login': __lambdafs_login_commands,
-               'problems': __status_of_cloud.problems + __status_vm_problems,
                'unfinished': _state_unfinished.operations | default([])})
+    | lambdafs.cluster._status_with_problems(__status_of_cloud.problems + __status_vm_problems)
   }}
 __status_of_cloud: "{{ __status_clouds['aws' if __lambdafs_on_aws else 'none'] }}"
 __status_clouds:

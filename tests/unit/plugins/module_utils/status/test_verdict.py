@@ -1,11 +1,17 @@
 from __future__ import annotations
 
+import html
+import re
 from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.html import status_html
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import status_page
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict import verdict
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict import (
+    Verdict,
+    status_with_problems,
+    verdict,
+)
 
 from tests.unit.plugins.module_utils.status.cases import (
     NDB_NODES,
@@ -24,6 +30,10 @@ ENSEMBLE = running()["zookeeper"]
 NAMESPACE = {"database": "d", "systems": ["λFS"], "formatted": False, "inodes": 0, "unfinished": ""}
 
 
+def judged(found: dict[str, Any]) -> Verdict:
+    return verdict(status_with_problems(found))
+
+
 def database(**schema: Any) -> dict[str, Any]:
     answers = [{"name": "mgm-0", "problem": "", "nodes": NDB_NODES, "schema": SCHEMA | schema}]
     return dict(report({"instances": NDB_VMS}, [], answers)["ndb"])
@@ -39,17 +49,17 @@ def platform(**changes: Any) -> dict[str, Any]:
 
 
 def test_a_healthy_deployment_responds() -> None:
-    found = verdict(running())
+    found = judged(running())
     assert (found.level, found.sentence, found.problems) == ("good", "lambdafs is available", [])
 
 
 def test_an_empty_deployment_has_no_faults() -> None:
-    found = verdict(report({}, []))
+    found = judged(report({}, []))
     assert (found.level, found.sentence) == ("off", "lambdafs is not deployed")
 
 
 def test_stopped_vms_are_the_only_reason() -> None:
-    found = verdict(report({"instances": [vm("ZooKeeperVM", 0, "stopped"), vm("NDB_MGM_VM", 0, "stopping")]}, []))
+    found = judged(report({"instances": [vm("ZooKeeperVM", 0, "stopped"), vm("NDB_MGM_VM", 0, "stopping")]}, []))
     assert (found.level, found.sentence) == ("off", "lambdafs is unavailable: its VMs are stopped")
     assert found.problems == []
 
@@ -74,18 +84,17 @@ def test_stopped_vms_are_the_only_reason() -> None:
     ],
 )
 def test_an_unresponsive_service_reports_why(changes: dict[str, Any], reason: str) -> None:
-    found = verdict(running(**changes))
+    found = judged(running(**changes))
     assert (found.level, found.sentence) == ("bad", f"lambdafs is unavailable: {reason}")
 
 
 def test_a_deployment_without_eks_needs_no_namenodes() -> None:
-    assert verdict(running(openwhisk=platform(wanted=0, deployments=[], release={}))).level == "good"
+    assert judged(running(openwhisk=platform(wanted=0, deployments=[], release={}))).level == "good"
 
 
 @pytest.mark.parametrize(
     ("changes", "problem"),
     [
-        ({"problems": ["AWS has no vm-9"]}, "AWS has no vm-9"),
         ({"ndb": starting(4)}, "NDB: data-1 starting"),
         ({"ndb": database(problems=["t is missing"])}, "schema of vanilla_hopsfs: t is missing"),
         (
@@ -107,7 +116,7 @@ def test_a_deployment_without_eks_needs_no_namenodes() -> None:
     ],
 )
 def test_a_responding_but_unhealthy_service_is_reported(changes: dict[str, Any], problem: str) -> None:
-    found = verdict(running(**changes))
+    found = judged(running(**changes))
     assert (found.level, found.sentence) == ("fair", "lambdafs is available, but degraded")
     assert found.problems == [problem]
 
@@ -116,7 +125,7 @@ def test_servers_with_the_same_problem_share_a_line() -> None:
     servers = [server("vm-0", "leader"), *(server(f"vm-{index}", "electing") for index in range(1, 9))]
     answers = [answer("vm-0", servers=servers, leader="vm-0", quorum=True, wanted=5, missing=["/namenode0/INV"])]
     ensemble = report({"instances": [vm("ZooKeeperVM", index) for index in range(9)]}, answers)["zookeeper"]
-    assert verdict(running(zookeeper=ensemble)).problems == [
+    assert judged(running(zookeeper=ensemble)).problems == [
         "ZooKeeper: vm-1, vm-2, vm-3, vm-4, vm-5 and 3 more electing",
         "4 znodes below 20 roots, expected 5; missing: /namenode0/INV",
     ]
@@ -133,14 +142,14 @@ def test_eks_health_issues_are_reported() -> None:
     }
     cluster = {"name": "eks", "state": "ACTIVE", "version": "1.35"}
     eks = report({"eks_clusters": [cluster], "eks_nodegroups": [group]}, [])["eks"]
-    assert verdict(running(eks=eks)).problems == ["EKS: core-nodes DEGRADED, no room"]
+    assert judged(running(eks=eks)).problems == ["EKS: core-nodes DEGRADED, no room"]
 
 
 @pytest.mark.parametrize(("operation", "level"), [("restore", "bad"), ("upgrade", "fair")])
 def test_an_unfinished_operation_is_shown_with_its_command(operation: str, level: str) -> None:
     entry = {"operation": operation, "state": "half done", "advice": "Run:", "command": "ansible-playbook a.yml"}
     found = running() | {"unfinished": [entry]}
-    assert verdict(found).level == level
+    assert judged(found).level == level
     assert "    ansible-playbook a.yml" in status_page(found).splitlines()
     assert "ansible-playbook a.yml" in status_html(found)
 
@@ -165,6 +174,17 @@ def test_a_capacity_of_ndb_is_reported_before_and_when_it_runs_out(used_mib, use
     ]
     ndb = report({"instances": NDB_VMS}, [], [{"name": "m", "problem": "", "nodes": nodes, "schema": {}}])["ndb"]
     found = running() | {"ndb": ndb}
-    assert verdict(found).level == level
-    assert [setting in problem for problem in verdict(found).problems] == [True] * bool(setting)
+    assert judged(found).level == level
+    assert [setting in problem for problem in judged(found).problems] == [True] * bool(setting)
     assert f"1 SQL node; {summary}\n" in status_page(found)
+
+
+@pytest.mark.parametrize("is_deployed", [True, False])
+def test_text_json_and_html_report_the_same_problems(is_deployed: bool) -> None:
+    drift = "a has no active firewall"
+    found = status_with_problems(running(ndb=starting(4), deployed=is_deployed), [drift])
+    in_text = status_page(found).partition("\nProblems\n")[2].partition("\n\n")[0]
+    in_html = status_html(found).partition('<ul class="problems">')[2].partition("</ul>")[0]
+    assert found["problems"] == ([drift, "NDB: data-1 starting"] if is_deployed else [])
+    assert [line.strip() for line in in_text.splitlines()] == found["problems"]
+    assert [*map(html.unescape, re.findall("<li>(.*)</li>", in_html))] == found["problems"]
