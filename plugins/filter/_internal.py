@@ -89,6 +89,7 @@ from ..module_utils.openwhisk.certificate import (
     certified_addresses,
 )
 from ..module_utils.openwhisk.client_files import openwhisk_client_files
+from ..module_utils.openwhisk.cluster_nodes import namenode_nodes
 from ..module_utils.openwhisk.foreign_cluster import foreign_cluster_problems
 from ..module_utils.openwhisk.identity import creator_annotation
 from ..module_utils.openwhisk.image_digests import image_digests, is_pinned
@@ -130,6 +131,7 @@ from ..module_utils.status.answers import status_answers, status_schema
 from ..module_utils.status.html import status_html
 from ..module_utils.status.page import cost_lines, status_page
 from ..module_utils.status.report import status_report
+from ..module_utils.status.verdict import status_with_problems
 from ..module_utils.teardown_losses.plan import aws_teardown_losses, own_teardown_losses, teardown_hosts
 from ..module_utils.upgrade.plan import upgrade_plan
 from ..module_utils.vms.inventory import identity_problem, vm_problems
@@ -242,6 +244,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     missing_hosts,
     missing_requirements,
     namenode_messages,
+    namenode_nodes,
     ndb_api_slots,
     ndb_known_files,
     ndb_node_problems,
@@ -310,6 +313,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     status_page,
     status_report,
     status_schema,
+    status_with_problems,
     still_running,
     stopped_resize_problems,
     storable_settings,
