@@ -10,7 +10,7 @@ import ipaddress
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from lab import lifecycle, preconditions
@@ -40,7 +40,7 @@ PASSWORD = "testbed"  # noqa: S105
 SSH_PORT = 2222
 JAVA_8 = "/usr/lib/jvm/temurin-8-jdk-amd64"
 """Installed on every machine, beside Debian's default Java."""
-_USER_ID = 2000
+USER_ID = 2000
 _BENCHMARKING = ipaddress.IPv4Network("198.18.0.0/15")
 """Not private, and nobody's on the internet (RFC 2544)."""
 _AWAIT_BOOT = "until test -S /run/systemd/private; do :; done; systemctl is-system-running --wait >/dev/null"
@@ -48,8 +48,8 @@ _SET_UP = f"""
 {_AWAIT_BOOT}
 set -e
 userdel --remove ubuntu
-groupadd --gid {_USER_ID} researchers
-useradd --uid {_USER_ID} --gid researchers --no-create-home --home-dir {HOME} --shell /bin/bash {USER}
+groupadd --gid {USER_ID} researchers
+useradd --uid {USER_ID} --gid researchers --no-create-home --home-dir {HOME} --shell /bin/bash {USER}
 echo {USER}:{PASSWORD} | chpasswd
 echo '{USER} ALL=(ALL) ALL' > /etc/sudoers.d/90-lambdafs-lab
 runuser --user {USER} -- cp --recursive /etc/skel/. {HOME}
@@ -76,10 +76,11 @@ _FIRST_MACHINE, _CONTROL_PLANE, _FIRST_NODE = 11, 100, 101
 
 @dataclass(frozen=True)
 class Machines:
-    """The machines of these `names`."""
+    """The machines of these `names`. They run the operating `systems` in turn, each a key of `SUITES`."""
 
     lab: LabSettings
     names: Sequence[str]
+    systems: Sequence[str]
 
     @property
     def addresses(self) -> dict[str, str]:
@@ -112,11 +113,16 @@ class Machines:
         """The name of a machine in podman."""
         return f"{self.lab.name}-{name}"
 
-    def with_spare(self, name: str) -> Machines:
-        """Start a further machine at the next addresses, and return all machines."""
-        grown = Machines(self.lab, (*self.names, name))
-        _start_machine(grown, name)
-        _masquerade_pods(grown, name)
+    def system(self, name: str) -> str:
+        """The operating system of a machine."""
+        return self.systems[self.names.index(name) % len(self.systems)]
+
+    def with_spare(self, name: str, *volumes: str) -> Machines:
+        """Start a further machine at the next addresses, and return all machines. `volumes` are in podman's format."""
+        grown = replace(self, names=(*self.names, name))
+        _start_machine(grown, name, volumes)
+        if self.kubeconfig.exists():
+            _masquerade_pods(grown, name)
         return grown
 
     def reboot(self, name: str) -> None:
@@ -139,29 +145,32 @@ def control_network(lab: LabSettings) -> ipaddress.IPv4Network:
 
 
 @contextmanager
-def running(lab: LabSettings, names: Sequence[str], report: Report) -> Iterator[Machines]:
-    """Run machines of these names and a cluster, and remove them afterwards. The first machine runs MariaDB.
+def running(machines: Machines, report: Report, has_cluster: bool = True) -> Iterator[None]:
+    """Run machines, and remove them afterwards. With `has_cluster`, also Kubernetes, and MariaDB on the first machine.
 
     Raises:
         LabError: a network is in use, a part did not start, or the cluster's emulation failed.
     """
+    lab, names = machines.lab, machines.names
     _check_networks(lab)
-    machines = Machines(lab, names)
     with ExitStack() as stack:
         stack.callback(lifecycle.down, lab.name, False, report)
         lab.files.state_dir.mkdir(parents=True, mode=0o700)
         _vm_image, kubernetes = lifecycle.prepare(lab, report)
+        for system in machines.systems:
+            image.ensure(system, report)
         _write_bundle(lab.files.hadoop_archives, machines.bundle)
         report("starting the machines")
         _prepare_machines(machines)
         for name in names:
             _start_machine(machines, name)
-        report(f"installing MariaDB on {names[0]}")
-        podman.podman("exec", machines.container(names[0]), "sh", "-c", _INSTALL_MARIADB)
-        machines.kubeconfig.symlink_to(stack.enter_context(_cluster(lab, kubernetes)).kubeconfig)
-        for name in names:
-            _masquerade_pods(machines, name)
-        yield machines
+        if has_cluster:
+            report(f"installing MariaDB on {names[0]}")
+            podman.podman("exec", machines.container(names[0]), "sh", "-c", _INSTALL_MARIADB)
+            machines.kubeconfig.symlink_to(stack.enter_context(_cluster(lab, kubernetes)).kubeconfig)
+            for name in names:
+                _masquerade_pods(machines, name)
+        yield
 
 
 def report_node_addresses(api: Api, subnet: ipaddress.IPv4Network) -> None:
@@ -197,17 +206,19 @@ def _prepare_machines(machines: Machines) -> None:
     network.ensure(lab)
     podman.create_network(lab.name, network.network_name(f"{lab.name}.control"), str(subnet), str(subnet[1]))
     routes.fence(str(subnet))
-    shared_home.mount(files, USER, _USER_ID, files.operator_public_key.read_text(encoding="ascii"))
+    shared_home.mount(files, USER, USER_ID, files.operator_public_key.read_text(encoding="ascii"))
     shared = f"Host *\n    IdentityFile {files.operator_key}\n    UserKnownHostsFile {machines.known_hosts}\n"
     machines.ssh_config.write_text(shared, encoding="utf-8")
 
 
-def _start_machine(machines: Machines, name: str) -> None:
+def _start_machine(machines: Machines, name: str, volumes: Sequence[str] = ()) -> None:
     lab, files, address = machines.lab, machines.lab.files, machines.control_addresses[name]
     lan, control = network.network_name(lab.name), network.network_name(f"{lab.name}.control")
     key = files.operator_public_key.read_text(encoding="ascii")
-    options = (f"--volume={shared_home.parent(files)}:{Path(HOME).parent}", podman.mac_option(address))
-    new = podman.NewContainer(lab.name, control, image.name(lab.vm), name, address, name, key, files.journals, options)
+    mounted = (f"{shared_home.parent(files)}:{Path(HOME).parent}", *volumes)
+    options = (*(f"--volume={volume}" for volume in mounted), podman.mac_option(address))
+    vm_image = image.name(machines.system(name))
+    new = podman.NewContainer(lab.name, control, vm_image, name, address, name, key, files.journals, options)
     podman.create(new)
     podman.start(new.name)
     podman.connect(new.name, lan, machines.addresses[name])

@@ -11,7 +11,7 @@ import shutil
 import socket
 import sys
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import reduce
@@ -23,7 +23,7 @@ import yaml
 from lab import own_machines
 from lab.kubernetes import packages
 from lab.machines import podman
-from lab.settings import LabSettings
+from lab.settings import EMULATED, SUITES, LabSettings
 from lab.software import ndb_archive
 from tests.e2e.harness.checkouts import copy_checkout
 from tests.e2e.harness.journals import check_lab
@@ -106,43 +106,77 @@ def root_entries(user: Researcher, host: str) -> set[str]:
 
 
 @contextmanager
-def researcher(root: Path, nodes: str = "emulated") -> Iterator[Researcher]:
+def started_machines(
+    root: Path, name: str, hosts: Sequence[str], nodes: str | None = None
+) -> Iterator[own_machines.Machines]:
+    """Machines of Debian 12 and 13 in turn, unless LAMBDAFS_LAB_VM selects one. At the end, checks their journals.
+
+    Args:
+        nodes: the kind of Kubernetes nodes; None for no cluster.
+    """
+    systems = [os.environ["LAMBDAFS_LAB_VM"]] if os.environ.get("LAMBDAFS_LAB_VM") else list(SUITES)
+    with patch.dict(os.environ, XDG_STATE_HOME=str(root)), free_subnet() as subnet:
+        # The lab's image reads the journals, so it is the newest
+        lab = LabSettings(f"{name}-{os.getpid()}", subnet, free_port(), systems[-1], nodes or EMULATED)
+        machines = own_machines.Machines(lab, hosts, systems)
+        with own_machines.running(machines, lambda *_line, **_detail: None, has_cluster=nodes is not None):
+            yield machines
+            check_lab(lab.files.state_dir)
+
+
+@contextmanager
+def researcher(root: Path, nodes: str = EMULATED) -> Iterator[Researcher]:
     """At the end, checks the journals, and that nothing has connected to the address of AWS."""
     with (
-        patch.dict(os.environ, XDG_STATE_HOME=str(root)),
-        free_subnet() as subnet,
         socket.create_server(("127.0.0.1", 0)) as aws,
         tempfile.TemporaryDirectory() as sockets,
+        started_machines(root, "own", HOSTS, nodes) as machines,
     ):
-        lab = LabSettings(
-            f"own-{os.getpid()}", subnet, free_port(), os.environ.get("LAMBDAFS_LAB_VM", "debian12"), nodes
-        )
-        with own_machines.running(lab, HOSTS, lambda *_line, **_detail: None) as machines:
-            checkout, home = copy_checkout(root / "checkout"), root / "home"
-            _move_in(machines, checkout, home)
-            kept = {
-                name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "KUBE", "LAMBDAFS_"))
-            }
-            environment = kept | {
-                "HOME": str(home),
-                "PATH": os.pathsep.join(
-                    [str(Path(sys.executable).parent), str(packages.directory()), os.environ["PATH"]]
-                ),
-                "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
-                "ANSIBLE_STDOUT_CALLBACK": "default",
-                "ANSIBLE_BECOME_PASSWORD_FILE": str(home / "password"),  # in place of -K, which needs a terminal
-                # ssh finds ~/.ssh/config through /etc/passwd, and the path of a socket is short
-                "ANSIBLE_SSH_COMMON_ARGS": f"-F {machines.ssh_config}",
-                "ANSIBLE_SSH_CONTROL_PATH_DIR": sockets,
+        checkout, home = copy_checkout(root / "checkout"), root / "home"
+        _move_in(machines, checkout, home)
+        kept = {name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "KUBE", "LAMBDAFS_"))}
+        path = [str(Path(sys.executable).parent), str(packages.directory()), os.environ["PATH"]]
+        environment = (
+            kept
+            | ansible_environment(checkout, home, machines.ssh_config, sockets)
+            | {
+                "PATH": os.pathsep.join(path),
                 # With credentials, even a request whose failure is ignored would connect
                 "AWS_ACCESS_KEY_ID": "none",
                 "AWS_SECRET_ACCESS_KEY": "none",
-                "AWS_EC2_METADATA_DISABLED": "true",
                 "AWS_ENDPOINT_URL": f"http://127.0.0.1:{aws.getsockname()[1]}",
             }
-            yield Researcher(machines, checkout, home, environment)
-            check_lab(lab.files.state_dir)
+        )
+        yield Researcher(machines, checkout, home, environment)
         assert not select.select([aws], [], [], 0)[0], "a playbook has connected to AWS"
+
+
+def ansible_environment(checkout: Path, home: Path, ssh_config: Path, sockets: str) -> dict[str, str]:
+    """The variables with which Ansible reaches the machines. `home` must have sudo's password in `password`."""
+    return {
+        "HOME": str(home),
+        "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
+        "ANSIBLE_STDOUT_CALLBACK": "default",
+        "ANSIBLE_BECOME_PASSWORD_FILE": str(home / "password"),  # in place of -K, which needs a terminal
+        # ssh finds ~/.ssh/config through /etc/passwd, and the path of a socket is short
+        "ANSIBLE_SSH_COMMON_ARGS": f"-F {ssh_config}",
+        "ANSIBLE_SSH_CONTROL_PATH_DIR": sockets,
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "AWS_ENDPOINT_URL": "http://127.0.0.1:9",
+    }
+
+
+def lab_settings(machines: own_machines.Machines) -> dict[str, object]:
+    """The settings that the lab's machines need for ZooKeeper and NDB."""
+    overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
+    archive = ndb_archive.ensure(lambda *_line, **_detail: None)
+    return {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
+        "ansible_port": own_machines.SSH_PORT,
+        "lambdafs_subnet": machines.lab.subnet,
+        "ndb_mgmd_time_between_global_checkpoints": 200,  # NDB starts and stops sooner
+        "ndb_common_archive": str(archive),
+        "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
+    }
 
 
 def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> None:
@@ -156,16 +190,9 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
     inventory |= {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in _GROUPS.items()}
     (checkout / INVENTORY / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
     (home / "password").write_text(own_machines.PASSWORD, encoding="ascii")
-    overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
-    archive = ndb_archive.ensure(lambda *_line, **_detail: None)
-    settings = {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
-        "ansible_port": own_machines.SSH_PORT,
-        "lambdafs_subnet": machines.lab.subnet,
+    settings = lab_settings(machines) | {
         "driver_vm_announce_private_ip": True,
         "ndb_sql_port": SQL_PORT,
-        "ndb_mgmd_time_between_global_checkpoints": 200,  # NDB starts and stops sooner
-        "ndb_common_archive": str(archive),
-        "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
         "eks_openwhisk_chart_git": str(files.chart_repository),
         "eks_openwhisk_chart_git_version": files.chart_commit.read_text(encoding="ascii").strip(),
         "eks_openwhisk_image_check": False,

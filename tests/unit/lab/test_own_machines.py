@@ -20,7 +20,7 @@ def test_labs_side_by_side_have_control_networks_of_their_own_that_are_nobodys_o
 def test_a_network_of_this_machine_is_rejected_before_anything_is_created(monkeypatch, tmp_path, used):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(preconditions, "used_networks", lambda _bridge: {"route by tun0": IPv4Network(used)})
-    lab = LabSettings("own", "10.63.0.0/16", 5005)
-    with pytest.raises(LabError, match="tun0"), own_machines.running(lab, ["node1"], print):
+    machines = own_machines.Machines(LabSettings("own", "10.63.0.0/16", 5005), ["node1"], ["debian12"])
+    with pytest.raises(LabError, match="tun0"), own_machines.running(machines, print):
         pass
     assert list(tmp_path.iterdir()) == []
