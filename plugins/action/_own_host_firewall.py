@@ -19,5 +19,5 @@ class ActionModule(TolerantAction):
             return result | {"is_pending": result["changed"]}
         message = f"Could not manage the firewall of {self._task.args['host']}: {result.pop('problem')}"
         if self._task.args.get("on_error") == "warn":
-            return result | {"warnings": [message]}
+            return result | {"warnings": [message], "drift": [message]}
         return result | {"failed": True, "msg": message}

@@ -24,6 +24,7 @@ from ..module_utils.vms.installed import HEADER, OWNER_FILE, RECORD_FILE
 from ..plugin_utils.given_settings import given, setting_defaults
 from ..plugin_utils.plain_values import plain
 
+_LABEL = "eks_openwhisk_invoker_label"
 _SPEC = {
     "cluster_name": {"type": "str", "required": True},
     "playbook": {"type": "str", "required": True},
@@ -81,6 +82,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         known_hosts = "".join(
             f"{name} {key}\n" for name, host in sorted(record.hosts.items()) for key in host.host_keys
         )
+        label = (setting_defaults() | given(hostvars, "localhost", [_LABEL]))[_LABEL]
         return result | {
             "hosts": {name: asdict(host) for name, host in plan.hosts.items()},
             "settings": {name: _settings(plan, hostvars, name, memory_mb) for name in options["found"]},
@@ -88,6 +90,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "problems": problems,
             "connections": connection_tests(plan) if playbook == "site" and not problems else {},
             "firewall": firewall_plan(plan),
+            "invoker_label": label,
             "origin": plan.origin,
             "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],

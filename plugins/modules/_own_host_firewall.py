@@ -8,7 +8,8 @@ DOCUMENTATION = r"""
 module: _own_host_firewall
 short_description: Internal. Close the deployment's ports on one of the user's own machines
 description:
-  - Manages the nftables table C(inet lambdafs), its file C(/etc/lambdafs/firewall.nft), and the unit that loads it.
+  - Manages the nftables table C(inet lambdafs), its file C(/etc/lambdafs/firewall.nft), the unit that loads it, and
+    the unit that keeps servers from starting without it.
 options:
   host:
     description: The name of the host in messages.
@@ -50,10 +51,24 @@ options:
         type: list
         elements: int
         default: []
+      pods:
+        description: The only TCP ports that the members in C(kubernetes) may connect to.
+        type: list
+        elements: int
+        default: []
   unit:
     description: The content of C(lambdafs-firewall.service).
     type: str
     default: ""
+  check_unit:
+    description: The content of C(lambdafs-firewall-check.service).
+    type: str
+    default: ""
+  servers:
+    description: The units that O(check_unit) lists as C(RequiredBy).
+    type: list
+    elements: str
+    default: []
   mark:
     description: The deployment's mark on its hosts.
     type: str
@@ -75,7 +90,7 @@ EXAMPLES = "\n# Internal\n"
 #   is_pending: Whether the task has changed the host, or in check mode would. `changed_when` does not affect it.
 #   needs_package (if `state=present`): Whether nftables has to be installed first.
 #   problems (if `state=present`): The connected clients that the host's first table would refuse.
-#   drift (if `state=present`): How the firewall fell short of the options before this task.
+#   drift (if `state=present`): How the firewall fell short of the options before this task, or why that is unknown.
 #   refusals (if `state=present`): The addresses that the firewall has refused.
 
 from typing import Any
@@ -91,12 +106,15 @@ _TABLE = {
     "tcp": {"type": "list", "elements": "int", "default": []},
     "shared": {"type": "list", "elements": "int", "default": []},
     "udp": {"type": "list", "elements": "int", "default": []},
+    "pods": {"type": "list", "elements": "int", "default": []},
 }
 _SPEC: dict[str, dict[str, Any]] = {
     "host": {"type": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent", "extended", "guests"], "required": True},
     "table": {"type": "dict", "default": {}, "options": _TABLE},
     "unit": {"type": "str", "default": ""},
+    "check_unit": {"type": "str", "default": ""},
+    "servers": {"type": "list", "elements": "str", "default": []},
     "mark": {"type": "str", "default": ""},
     "on_error": {"type": "str", "choices": ["fail", "warn"], "default": "fail"},
 }

@@ -42,7 +42,7 @@ EXAMPLES = "\n# Internal\n"
 #   ssh_port: The port that SSH connected to.
 #   storage_mb: The size of the device in `storage`, or the free space for that directory.
 #   own_units: The systemd units that the collection has written.
-#   firewall: The elements of each set in the file of the deployment's firewall.
+#   firewall: The addresses and networks that the deployment's firewall admits to every port, separated by spaces.
 #   occupied: Those of `paths` that have content, or cannot be read.
 #   ports: The TCP ports that are in use.
 #   owner: The name and ID of the deployment that uses the host, or an empty string.

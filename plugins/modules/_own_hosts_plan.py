@@ -71,7 +71,8 @@ EXAMPLES = "\n# Internal\n"
 #   problems: The reasons not to change any host.
 #   absent: The recorded hosts that the inventory does not list.
 #   connections: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
-#   firewall: The hosts' addresses and ports for their firewalls, and the addresses that those may not admit yet.
+#   firewall: The hosts' addresses, ports and servers for their firewalls, and the addresses that those may not admit.
+#   invoker_label: The value of `eks_openwhisk_invoker_label`, whose role has not loaded its defaults yet.
 #   marks: The mark of each host that has one of the deployment.
 #   missing: The recorded hosts that were not reached.
 #   origin: What tells the backups of this deployment from those of others with its name.

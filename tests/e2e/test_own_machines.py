@@ -38,6 +38,7 @@ pytestmark = pytest.mark.e2e
 
 # ZooKeeper's ports, those of NDB's management server, data nodes and SQL node, and HopsFS's
 CLUSTER_PORTS = {2181, 2888, 3888, 7000, 1186, 2202, SQL_PORT, 8020}
+POD_PORTS = {2181, 1186, 2202, SQL_PORT}
 WEB_PORTS = {8081, 50070}
 EXPORTER_PORTS = {9100, 9237}
 WITHOUT_FIREWALL = "164135a8"
@@ -237,13 +238,27 @@ def test_a_stranger_is_served_by_no_socket_after_a_reboot(user, stranger):
     assert stranger.served() == set()
 
 
-def test_a_new_kubernetes_node_is_admitted_also_with_tags_and_a_limit(user, stranger):
+@failing("lambdafs-firewall", "lambdafs-firewall-check")
+def test_a_host_that_boots_without_nftables_starts_no_server_and_is_repaired(user, stranger):
+    units = "systemctl show --value --property ActiveState zookeeper zookeeper-exporter ndb-datanode hopsfs-namenode"
+    user.on("node3", "apt-get purge --yes nftables")
+    user.machines.reboot("node3")
+    assert (set(user.on("node3", units).split()), stranger.served()) == ({"inactive"}, set())
+    page = user.play("playbooks/status.yml").succeeded().of_task(Task("Print the deployment status"))
+    assert re.search(r"node3 [^:]*lambdafs-firewall", page)
+    user.play("site.yml").succeeded()
+    assert (set(user.on("node3", units).split()), stranger.served()) == ({"active"}, set())
+
+
+def test_only_a_node_for_namenodes_is_admitted_to_their_ports_also_with_tags_and_a_limit(user, stranger):
     """The stranger's machine joins the cluster."""
     with stranger.as_kubernetes_node():
         user.play("playbooks/verify.yml").rejected(stranger.address, *HOSTS)
         user.play("site.yml --tags namenodes --limit localhost,node1").succeeded()
-        assert {port for _host, port in stranger.served()} == CLUSTER_PORTS
-    user.play("site.yml --tags install").succeeded()
+        with listener(user, "node4", 6000), listener(user, "node1", 8000):
+            assert {port for _host, port in stranger.served()} == POD_PORTS | {6000}
+    with stranger.as_kubernetes_node("node-role.kubernetes.io/control-plane"):
+        user.play("site.yml --tags install").succeeded()
     assert stranger.served() == set()
 
 
@@ -437,7 +452,7 @@ def test_a_support_bundle_names_a_host_that_is_down(user):
     (path,) = (user.state_dir / "support").glob("*.tar.gz")
     with tarfile.open(path) as archive:
         (status,) = (json.load(archive.extractfile(one)) for one in archive if one.name.endswith("status.json"))
-    assert ["node4" in problem for problem in status["problems"]] == [True]
+    assert "node4" in status["problems"][0]
 
 
 @pytest.fixture(scope="module")

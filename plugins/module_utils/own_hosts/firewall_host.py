@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 import struct
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -20,9 +20,17 @@ from ..vms.installed import read_installed
 from ..vms.processes import server_processes
 from ..vms.state import read_text
 from .firewall_table import MEMBERS, TABLE, TABLE_FILE, Table, is_ours, refused_ports
-from .units import FIREWALL_UNIT, NODE_EXPORTER_LINK, SIGNATURES, SQL_EXPORTER_FILE, SQL_EXPORTER_QUERY, UNIT_DIR
+from .units import (
+    CHECK_UNIT,
+    FIREWALL_UNIT,
+    NODE_EXPORTER_LINK,
+    SIGNATURES,
+    SQL_EXPORTER_FILE,
+    SQL_EXPORTER_QUERY,
+    UNIT_DIR,
+)
 
-UNIT_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}"
+UNIT_FILE, CHECK_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}", f"{UNIT_DIR}/{CHECK_UNIT}"
 NODE_EXPORTER_PORT, SQL_EXPORTER_PORT = 9100, 9237
 _ESTABLISHED, _LISTEN = "01", "0A"
 # Anyone may start a λFS client, so it has no unit. In doubt, its port is closed
@@ -51,19 +59,23 @@ class FirewallHost:
 
     def foreign_parts(self, listing: str) -> list[str]:
         """The files and the loaded table that have the firewall's names, but that the deployment did not write."""
-        unit = read_text(self.root / UNIT_FILE[1:])
+        units = {file: read_text(self.root / file[1:]) for file in (UNIT_FILE, CHECK_FILE)}
         parts = {
-            UNIT_FILE: unit and SIGNATURES[FIREWALL_UNIT] not in unit,
+            **{file: text and SIGNATURES[Path(file).name] not in text for file, text in units.items()},
             TABLE_FILE: self.text and not is_ours(self.text),
             f"table {TABLE}": listing and not is_ours(listing) and not is_ours(self.text),
         }
         return [name for name, is_foreign in parts.items() if is_foreign]
 
+    def checked_servers(self) -> set[str]:
+        """The units that systemd starts only if CHECK_UNIT succeeds."""
+        return {link.parent.stem for link in (self.root / UNIT_DIR[1:]).glob(f"*.requires/{CHECK_UNIT}")}
+
     def wanted(self, given: Table, shared_ports: Collection[int], kept: Collection[str]) -> Table:
         """The table to load.
 
         Args:
-            given: the members, and the ports of the host's servers.
+            given: the members, the ports of the host's servers, and those that pods need.
             shared_ports: the TCP ports that clients and benchmarks use at times. Those of other programs stay open.
             kept: the sets from which no element is removed.
         """
@@ -75,13 +87,11 @@ class FirewallHost:
                 of_servers.update(process["ports"])
             elif not self._may_be_client(process["pid"]):
                 of_others.update(process["ports"])
-        ports = {
-            *given.ports(),
-            *self._exporter_ports(),
-            *(set(shared_ports) - (of_others & in_use)),
-            *(of_servers & present.ports()),  # a server keeps its former port until it restarts
-        }
-        return Table({**given.sets, "tcp_ports": [*map(str, ports)]}).keeping(present, kept)
+        former = (of_servers & present.ports()) - given.ports()  # a server keeps its port until it restarts
+        tcp = {*given.ports(), *self._exporter_ports(), *(set(shared_ports) - (of_others & in_use)), *former}
+        pods = given.ports("pod_ports") | (former & present.ports("pod_ports"))
+        ports = {"tcp_ports": [*map(str, tcp)], "pod_ports": [*map(str, pods)]}
+        return Table({**given.sets, **ports}).keeping(present, kept)
 
     def stranger_problems(self, wanted: Table) -> Iterator[str]:
         """A message if the host's first table would refuse a client that is connected now."""
@@ -94,7 +104,7 @@ class FirewallHost:
         if not self.text and (strangers := _outside(wanted, peers)):
             yield (
                 f"{self.name} has connections from {strangers}, which its new firewall would refuse; expected only the "
-                "deployment's hosts and Kubernetes nodes: add the clients that you know to lambdafs_operator_cidrs and "
+                "deployment's hosts and NameNodes: add the clients that you know to lambdafs_operator_cidrs and "
                 "stop the others, or set lambdafs_firewall to false"
             )
 
@@ -107,10 +117,11 @@ class FirewallHost:
                 "or set lambdafs_firewall to false"
             )
             return
-        if missing := [one for name in MEMBERS for one in given.sets.get(name, ()) if not present.admits(one)]:
+        members = ((one, name == "kubernetes") for name in MEMBERS for one in given.sets.get(name, ()))
+        if missing := [one for one, is_of_pods in members if not present.admits(one, is_of_pods)]:
             yield (
                 f"The firewall of {self.name} refuses {abridged(missing, _SHOWN)}; expected it to admit the "
-                "inventory's hosts, the Kubernetes nodes and pods, and lambdafs_operator_cidrs: run site.yml"
+                "inventory's hosts, the NameNodes' Kubernetes nodes and pods, and lambdafs_operator_cidrs: run site.yml"
             )
         if unguarded := sorted(given.ports() - present.ports()):
             yield (
@@ -155,11 +166,9 @@ def _endpoint(text: str) -> tuple[str, int]:
 
 
 def _outside(table: Table, ports: Mapping[str, Collection[int]]) -> str:
-    """List the addresses that a table does not admit. Private ones are first, because scanners have public ones."""
-    addresses: Sequence[str] = sorted(ports, key=lambda address: (is_public(address), address))
-    found = [
-        f"{address} (port {abridged([*map(str, sorted(ports[address]))], _SHOWN)})"
-        for address in addresses
-        if not table.admits(address)
-    ]
+    """List the addresses and ports that a table refuses. Private ones are first, because scanners have public ones."""
+    found, of_pods = [], table.ports("pod_ports")
+    for address in sorted(ports, key=lambda address: (is_public(address), address)):
+        if refused := [str(port) for port in sorted(ports[address]) if not table.admits(address, port in of_pods)]:
+            found.append(f"{address} (port {abridged(refused, _SHOWN)})")
     return abridged(found, _SHOWN)

@@ -8,13 +8,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import IPv4Network
 from typing import Any
 
+from ..common.tiers import ALL
 from .firewall_table import Table
-from .obstacles import server_ports
+from .obstacles import server_ports, server_units
 from .plan import Plan
 
 # A λFS client takes the first free port from 6000 to 6998. The whole range would include those of Kubernetes and Redis
 _CLIENT_PORTS = range(6000, 6064)
 _DATANODE_PORT = "ndb_mgmd_datanode_port"
+_OF_NAMENODES = {
+    "zookeeper": "zookeeper_client_port",
+    "ndb_mgmd": "ndb_common_mgmd_port",
+    "ndb_datanode": _DATANODE_PORT,
+    "ndb_sql": "ndb_sql_port",
+}
+"""The port of each tier that λFS's NameNodes connect to."""
+_SERVERS = server_units([tier.group for tier in ALL])
 _NODE_ADDRESSES = ("InternalIP", "ExternalIP")
 
 
@@ -22,15 +31,18 @@ def firewall_plan(plan: Plan) -> dict[str, Any]:
     """What the role needs beside the Kubernetes nodes and the settings.
 
     Returns:
-        The addresses of the `hosts`; whether that list `is_complete`; the `ports` of each reached host; the hosts that
-        are `deployed` and not known to be down, and those of them that --limit has `excluded`; and the `guests`, which
-        are addresses that a deployed host may not admit yet.
+        The addresses of the `hosts`; whether that list `is_complete`; the `ports` of each reached host, and its
+        `servers`, which are the units that must not start without the firewall; the hosts that are `deployed` and not
+        known to be down, and those of them that --limit has `excluded`; and the `guests`, which are addresses that a
+        deployed host may not admit yet.
     """
     addresses = {name: _addresses(plan, name) for name in plan.hosts}
     everyone = sorted({address for found in addresses.values() for address in found})
-    deployed = [name for name in plan.deployed if name in plan.hosts and name not in plan.unreachable]
+    unreachable = plan.unreachable
+    deployed = [name for name in plan.deployed if name in plan.hosts and name not in unreachable]
     excluded = [name for name in deployed if name not in plan.found]
-    tables = [Table(found["firewall"]) for found in plan.reached.values() if found["firewall"]]
+    # Most hosts have the same members
+    tables = [Table({"hosts": text.split()}) for text in {found["firewall"] for found in plan.reached.values()} - {""}]
     guests = {address for address in everyone for table in tables if not table.admits(address)}
     if excluded:
         guests.update(address for name in plan.undeployed for address in addresses.get(name, ()))
@@ -38,6 +50,7 @@ def firewall_plan(plan: Plan) -> dict[str, Any]:
         "hosts": everyone,
         "is_complete": plan.reached.keys() >= plan.hosts.keys(),
         "ports": {name: _ports(plan, name) for name in plan.reached},
+        "servers": {name: _servers(plan, name) for name in plan.reached},
         "deployed": deployed,
         "excluded": excluded,
         "guests": sorted(guests),
@@ -78,12 +91,19 @@ def _addresses(plan: Plan, name: str) -> set[str]:
 def _ports(plan: Plan, name: str) -> dict[str, list[int]]:
     tiers, settings = plan.running_tiers[name], {**plan.settings[name], _DATANODE_PORT: _datanode_port(plan)}
     leader = _number(settings["benchmark_port"]) if any(tier.startswith("driver_") for tier in tiers) else None
-    has_clients = any(tier.endswith("_lambdafs") for tier in tiers)
+    clients = _CLIENT_PORTS if any(tier.endswith("_lambdafs") for tier in tiers) else ()
+    of_namenodes = [settings[_OF_NAMENODES[tier]] for tier in tiers if tier in _OF_NAMENODES]
     return {
         "tcp": sorted(filter(None, map(_number, server_ports(tiers, settings)))),
-        "shared": [*(_CLIENT_PORTS if has_clients else ()), *([leader] if leader else [])],
+        "shared": [*clients, *([leader] if leader else [])],
         "udp": [leader + 1] if leader else [],
+        "pods": sorted([*filter(None, map(_number, of_namenodes)), *clients]),
     }
+
+
+def _servers(plan: Plan, name: str) -> list[str]:
+    """A host keeps its server when it leaves that group. A unit of the same name on another host may be the owner's."""
+    return sorted(server_units(plan.running_tiers[name]) | _SERVERS.intersection(plan.reached[name]["own_units"]))
 
 
 def _datanode_port(plan: Plan) -> Any:

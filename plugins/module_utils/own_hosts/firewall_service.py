@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any
 from ..vms.files import ensure
 from ..vms.installed import OWNER_FILE, is_same_deployment, remember
 from ..vms.state import is_settled, parse_properties, read_text
-from .firewall_host import UNIT_FILE, FirewallHost
+from .firewall_host import CHECK_FILE, UNIT_FILE, FirewallHost
 from .firewall_table import SETS, TABLE, TABLE_FILE, Table, is_loaded, is_ours
-from .units import FIREWALL_UNIT
+from .units import CHECK_UNIT, FIREWALL_UNIT
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -26,11 +26,12 @@ class Firewall:
         self._options = module.params | module.params["table"]
         self._host = FirewallHost(module.params["host"])
         self._nft = module.get_bin_path("nft")
-        ports = {f"{name}_ports": [*map(str, self._options[name])] for name in ("tcp", "udp")}
+        options = {"tcp_ports": "tcp", "udp_ports": "udp", "pod_ports": "pods"}
+        ports = {name: [*map(str, self._options[option])] for name, option in options.items()}
         self._given = Table(self._options["members"] | ports)
 
     def present(self) -> dict[str, Any]:
-        """Write the table and the unit, and start or reload the unit."""
+        """Write the table and the units, load the table, and make the servers depend on it."""
         wanted = self._host.wanted(self._given, self._options["shared"], self._options["kept"])
         listing, unit = self._listing(), self._unit()
         if foreign := self._host.foreign_parts(listing):
@@ -41,16 +42,18 @@ class Firewall:
         is_current = is_settled(unit) and is_loaded(wanted.text, listing)
         if not is_current:
             self._check(wanted)
-        table_diff, unit_diff = self._write(TABLE_FILE, wanted.text), self._write(UNIT_FILE, self._options["unit"])
-        changed = bool(table_diff or unit_diff) or not is_current
+        files = {TABLE_FILE: wanted.text, UNIT_FILE: self._options["unit"], CHECK_FILE: self._options["check_unit"]}
+        diff = [one for path, content in files.items() for one in self._write(path, content)]
+        servers = set(self._options["servers"])
+        changed = bool(diff) or not is_current or self._host.checked_servers() != servers
         if changed and not self._module.check_mode:
-            self._systemctl("enable")  # this also reloads systemd's units
-            # A restart leaves the ports open for a moment
-            is_stale = unit_diff or unit.get("NeedDaemonReload") == "yes"
-            self._systemctl("restart" if is_stale else "reload-or-restart")
+            # Both also reload systemd's units. The second replaces the links in the servers' .requires directories
+            self._systemctl("enable", FIREWALL_UNIT)
+            self._systemctl("reenable" if servers else "disable", CHECK_UNIT)
+            self._restart()
         return {
             "changed": changed,
-            "diff": table_diff + unit_diff,
+            "diff": diff,
             "needs_package": self._nft is None,
             "problems": [*self._host.stranger_problems(wanted)],
             "drift": [*self._host.drift(self._given, is_settled(unit) and is_loaded(self._host.text, listing))],
@@ -58,20 +61,25 @@ class Firewall:
         }
 
     def absent(self) -> dict[str, Any]:
-        """Stop the unit, and remove the table and both files. What the deployment did not write stays."""
+        """Remove the units, the table and its file, and stop no server. What the deployment did not write stays."""
         listing = self._listing()
         foreign = self._host.foreign_parts(listing)
-        files = [Path(name) for name in (UNIT_FILE, TABLE_FILE) if name not in foreign and Path(name).exists()]
+        names = (CHECK_FILE, UNIT_FILE, TABLE_FILE)
+        files = [Path(name) for name in names if name not in foreign and Path(name).exists()]
         diff = [{"before_header": str(path), "before": read_text(path), "after": ""} for path in files]
         changed = bool(files) or is_ours(listing)
         if changed and not self._module.check_mode:
+            if Path(CHECK_FILE) in files:
+                self._systemctl("disable", CHECK_UNIT)  # a stop would propagate to the servers
             if Path(UNIT_FILE) in files:
-                self._systemctl("disable", "--now")
+                self._systemctl("disable", "--now", FIREWALL_UNIT)
+            if units := [path.name for path in files if path.suffix == ".service"]:
+                self._module.run_command(["systemctl", "reset-failed", *units])  # fails for a unit that is not loaded
             if is_ours(self._listing()):
                 self._module.run_command([self._nft, f"delete table {TABLE}"], check_rc=True)
             for path in files:
                 path.unlink()
-            self._module.run_command(["systemctl", "daemon-reload"], check_rc=True)
+            self._systemctl("daemon-reload")
         return {"changed": changed, "diff": diff}
 
     def extended(self) -> dict[str, Any]:
@@ -103,10 +111,23 @@ class Firewall:
         return str(self._module.run_command([self._nft, "--numeric", f"list table {TABLE}"])[1]) if self._nft else ""
 
     def _unit(self) -> dict[str, str]:
-        return parse_properties(self._systemctl("show", "--property=ActiveState,UnitFileState,NeedDaemonReload"))
+        properties = "--property=ActiveState,UnitFileState,NeedDaemonReload"
+        return parse_properties(self._systemctl("show", properties, FIREWALL_UNIT))
+
+    def _restart(self) -> None:
+        """Fail unless the unit starts, which includes that its monitor works."""
+        code, _output, error = self._module.run_command(["systemctl", "restart", FIREWALL_UNIT])
+        if code:
+            query = ["--unit", FIREWALL_UNIT, "--identifier=sh", "--identifier=nft", "--lines=3", "--output=cat"]
+            logged = self._module.run_command(["journalctl", *query])[1]
+            self._module.fail_json(
+                msg=f"{FIREWALL_UNIT} does not start ({' '.join((logged or error).split())}); expected it to load and "
+                f"monitor its table: correct the cause that journalctl --unit {FIREWALL_UNIT} shows, or set "
+                "lambdafs_firewall to false"
+            )
 
     def _systemctl(self, *arguments: str) -> str:
-        return str(self._module.run_command(["systemctl", *arguments, FIREWALL_UNIT], check_rc=True)[1])
+        return str(self._module.run_command(["systemctl", *arguments], check_rc=True)[1])
 
     def _check(self, table: Table) -> None:
         """Fail if the kernel would not accept the table. Check mode does not install nftables."""

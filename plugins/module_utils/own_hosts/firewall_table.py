@@ -6,16 +6,19 @@ from __future__ import annotations
 
 import hashlib
 import re
+from bisect import bisect_right
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 from ipaddress import IPv4Network, collapse_addresses, ip_network
 
 TABLE = "inet lambdafs"
 TABLE_FILE = "/etc/lambdafs/firewall.nft"
 MEMBERS = ("hosts", "kubernetes", "operators")
-PORTS = ("tcp_ports", "udp_ports")
+PORTS = ("tcp_ports", "udp_ports", "pod_ports")
 SETS = (*MEMBERS, *PORTS)
 
+_TRUSTED = ("hosts", "operators")
 _ELEMENTS = re.compile(rf"^add element {TABLE} (\w+) {{ (.*) }}$", re.MULTILINE)
 # The unit lambdafs-firewall.service also finds this comment in the loaded table, and compares it with the file
 _VERSION = re.compile(r"version [0-9a-f]{16}")
@@ -36,16 +39,18 @@ table inet lambdafs {
     set refused { type ipv4_addr . inet_service; flags dynamic, timeout; timeout 1h; size 4096; }
     set tcp_ports { type inet_service; }
     set udp_ports { type inet_service; }
+    # The TCP ports that λFS's NameNodes connect to
+    set pod_ports { type inet_service; }
 
     chain sources {
         iif lo return
-        # This host's pods under Calico and Cilium, whose addresses no Node reports
-        iifname "cali*" return
-        iifname "lxc*" return
         ip saddr @hosts return
-        ip saddr @kubernetes return
         ip saddr @operators return
         ip saddr @guests return
+        tcp dport @pod_ports ip saddr @kubernetes return
+        # This host's pods under Calico and Cilium, whose addresses no Node reports
+        tcp dport @pod_ports iifname "cali*" return
+        tcp dport @pod_ports iifname "lxc*" return
         # A rule of its own, because it ends early if the set is full
         meta l4proto { tcp, udp } update @refused { ip saddr . th dport }
         drop comment "VERSION"
@@ -71,12 +76,15 @@ class Table:
     @classmethod
     def parse(cls, text: str) -> Table:
         """The table in the content of TABLE_FILE."""
-        return cls({name: elements.split(", ") for name, elements in _ELEMENTS.findall(text)})
+        sets = {name: elements.split(", ") for name, elements in _ELEMENTS.findall(text)}
+        if "tcp_ports" in sets and "set pod_ports" not in text:  # 0.10.0 admitted pods to every port
+            sets["pod_ports"] = sets["tcp_ports"]
+        return cls(sets)
 
     @property
     def text(self) -> str:
         """The content of TABLE_FILE. nftables rejects networks that overlap within a set, so they are merged."""
-        sets = {name: [*map(_shown, collapse_addresses(self._networks(name)))] for name in MEMBERS}
+        sets = {name: [*map(_shown, self._networks(name))] for name in MEMBERS}
         sets |= {name: [*map(str, sorted(self.ports(name)))] for name in PORTS}
         text = _RULES + "".join(
             f"add element {TABLE} {name} {{ {', '.join(elements)} }}\n" for name, elements in sets.items() if elements
@@ -87,18 +95,34 @@ class Table:
         """The elements of one of PORTS."""
         return set(map(int, self.sets.get(name, ())))
 
-    def admits(self, source: str) -> bool:
-        """Whether an address, or all of a network, is among the members."""
-        wanted = ip_network(source)
-        members = collapse_addresses(self._networks(*MEMBERS))
-        return isinstance(wanted, IPv4Network) and any(map(wanted.subnet_of, members))
+    @property
+    def trusted(self) -> str:
+        """The members that may connect to every port, separated by spaces. Ansible passes a string on much faster."""
+        return " ".join(element for name in _TRUSTED for element in self.sets.get(name, ()))
+
+    def admits(self, source: str, to_pod_port: bool = False) -> bool:
+        """Whether an address, or all of a network, may connect to every port, or at least to the `pod_ports`."""
+        wanted, members = ip_network(source), self._all_networks if to_pod_port else self._trusted_networks
+        if not isinstance(wanted, IPv4Network):
+            return False
+        place = bisect_right(members, wanted)
+        return place > 0 and wanted.subnet_of(members[place - 1])
 
     def keeping(self, present: Table, names: Iterable[str]) -> Table:
         """This table, with the elements that another has in these sets."""
         return Table({**self.sets, **{name: [*self.sets.get(name, ()), *present.sets.get(name, ())] for name in names}})
 
+    @cached_property
+    def _all_networks(self) -> list[IPv4Network]:
+        return self._networks(*MEMBERS)
+
+    @cached_property
+    def _trusted_networks(self) -> list[IPv4Network]:
+        return self._networks(*_TRUSTED)
+
     def _networks(self, *names: str) -> list[IPv4Network]:
-        return [IPv4Network(element) for name in names for element in self.sets.get(name, ())]
+        """The elements of these sets, merged and sorted."""
+        return sorted(collapse_addresses(IPv4Network(one) for name in names for one in self.sets.get(name, ())))
 
 
 def is_loaded(text: str, listing: str) -> bool:

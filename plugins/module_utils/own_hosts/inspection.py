@@ -63,7 +63,7 @@ def inspect_host(paths: Sequence[str], storage: str = "", root: Path = Path("/")
         "ports": sorted(set(listening_ports(root / "proc").values())),
         "occupied": [path for path in paths if _is_occupied(Path(path).expanduser())],
         "own_units": [name for name, text in SIGNATURES.items() if text in _readable_text(root / UNIT_DIR[1:] / name)],
-        "firewall": Table.parse(_readable_text(root / TABLE_FILE[1:])).sets,
+        "firewall": Table.parse(_readable_text(root / TABLE_FILE[1:])).trusted,
         "storage_mb": _storage_bytes(Path(storage), root) // 2**20 if storage else None,
     }
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from ipaddress import IPv4Network, ip_address
+from itertools import chain
 from typing import Any
 
 from ..common.addresses import is_public
@@ -41,12 +42,14 @@ def select_address(found: Found, subnet: IPv4Network | None, earlier: str, peers
         earlier: its recorded address, which it keeps.
         peers: the recorded addresses of all hosts, whose network a new host joins.
     """
-    joined = [
+    joined = (
         address
         for network, address in _attached(found).items()
         if any(ip_address(peer) in network for peer in peers if peer)
-    ]
-    candidates = (earlier, *joined, *found["likely_addresses"], *found["addresses"])
+    )
+    candidates = chain(
+        [earlier], joined, found["likely_addresses"], found["addresses"]
+    )  # only new hosts read the peers
     usable = (one for one in candidates if one in found["addresses"])
     return next((one for one in usable if subnet is None or ip_address(one) in subnet), "")
 

@@ -59,6 +59,12 @@ def server_ports(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[Any]
     return [settings.get(str(port), port) for tier in tiers for port in _NEEDS.get(tier, _Needs()).ports]
 
 
+def server_units(tiers: Sequence[str]) -> set[str]:
+    """The units that listen on the ports of these tiers."""
+    units = {f"{_NEEDS[tier].unit}.service" for tier in tiers if _NEEDS.get(tier, _Needs()).unit}
+    return units | ({"zookeeper-exporter.service"} if "zookeeper" in tiers else set())
+
+
 def has_our_unit(found: Mapping[str, Any], tier: str) -> bool:
     """Whether a host with the deployment's mark has run a tier, also if the record has lost that."""
     return f"{_NEEDS.get(tier, _Needs()).unit}.service" in found["own_units"]

@@ -38,12 +38,14 @@ def recorded_names(
         owner: the deployment's mark.
     """
     names: dict[str, str] = {}
+    free = set(recorded)
 
     def match(hosts: Collection[str], fits: Callable[[str, str], bool]) -> None:
         for name in sorted(set(hosts) - names.keys()):
-            fitting = [one for one in recorded if one not in names.values() and fits(name, one)]
-            if name in fitting or len(fitting) == 1:
-                names[name] = name if name in fitting else fitting[0]
+            fitting = [name] if name in free and fits(name, name) else [one for one in free if fits(name, one)]
+            if len(fitting) == 1:
+                names[name] = fitting[0]
+                free.remove(fitting[0])
 
     marked = [name for name, found in reached.items() if is_same_deployment(found["owner"], owner)]
     match(marked, lambda name, one: has_recorded_address(reached[name], recorded[one]))

@@ -6,8 +6,10 @@ from __future__ import annotations
 
 UNIT_DIR = "/etc/systemd/system"
 FIREWALL_UNIT = "lambdafs-firewall.service"
+CHECK_UNIT = "lambdafs-firewall-check.service"
 SIGNATURES = {
     FIREWALL_UNIT: "ExecStartPre=nft --file /etc/lambdafs/firewall.nft",
+    CHECK_UNIT: "|| nft --file /etc/lambdafs/firewall.nft",
     "hopsfs-namenode.service": "/bin/cp --target-directory=/run/hopsfs-namenode ",
     "ndb-sql.service": "/bin/cp --target-directory=/run/ndb-sql ",
     "ndb-datanode.service": "/bin/cp --target-directory=/run/ndb-datanode ",

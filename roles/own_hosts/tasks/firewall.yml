@@ -21,6 +21,8 @@
         state: "{{ 'present' if lambdafs_firewall | bool else 'absent' }}"
         table: "{{ __own_hosts_table }}"
         unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall.service.j2') }}"
+        check_unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall-check.service.j2') }}"
+        servers: "{{ __own_hosts_servers }}"
 
 - name: Admit new members on the hosts that --limit excludes
   lambdafs.cluster._own_host_firewall:

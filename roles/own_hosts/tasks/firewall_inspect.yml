@@ -19,7 +19,10 @@
   ansible.builtin.set_fact:
     __own_hosts_members:
       hosts: "{{ _own_hosts_plan.firewall.hosts }}"
-      kubernetes: "{{ __own_hosts_nodes.resources | default([]) | lambdafs.cluster._node_sources }}"
+      kubernetes: >-
+        {{ __own_hosts_nodes.resources | default([])
+           | lambdafs.cluster._namenode_nodes(_own_hosts_plan.invoker_label if eks_openwhisk_affinity | bool else '')
+           | lambdafs.cluster._node_sources }}
       operators: "{{ __lambdafs_operator_cidrs }}"
   run_once: true
 
@@ -29,6 +32,8 @@
     state: "{{ 'present' if lambdafs_firewall | bool else 'absent' }}"
     table: "{{ __own_hosts_table }}"
     unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall.service.j2') }}"
+    check_unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall-check.service.j2') }}"
+    servers: "{{ __own_hosts_servers }}"
     on_error: "{{ 'warn' if __lambdafs_scope.playbook == 'status' else 'fail' }}"
   become: true
   check_mode: true

@@ -9,6 +9,8 @@ __own_hosts_table:
   tcp: "{{ _own_hosts_plan.firewall.ports[inventory_hostname].tcp }}"
   shared: "{{ _own_hosts_plan.firewall.ports[inventory_hostname].shared }}"
   udp: "{{ _own_hosts_plan.firewall.ports[inventory_hostname].udp }}"
+  pods: "{{ _own_hosts_plan.firewall.ports[inventory_hostname].pods }}"
+__own_hosts_servers: "{{ _own_hosts_plan.firewall.servers[inventory_hostname] }}"
 
 __own_hosts_firewalls: >-
   {{ _own_hosts_plan.firewall.ports | list | lambdafs.cluster._host_variables(hostvars, {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 
@@ -57,9 +57,9 @@ class Stranger:
             for host, port in {*ssh, *((one.host, one.port) for one in sockets)}
             for addresses in (machines.addresses, machines.control_addresses)
         }
-        accepted = self.user.on(_NAME, shlex.join(["python3", "-c", _CONNECT, *targets])).split()
-        assert {target for target, socket in targets.items() if socket in ssh} <= set(accepted)
-        return {targets[target] for target in accepted} - ssh
+        found = accepted(self.user, _NAME, targets)
+        assert {target for target, socket in targets.items() if socket in ssh} <= found
+        return {targets[target] for target in found} - ssh
 
     @contextmanager
     def connected(self, host: str, port: int) -> Iterator[None]:
@@ -68,10 +68,11 @@ class Stranger:
             yield
 
     @contextmanager
-    def as_kubernetes_node(self) -> Iterator[None]:
-        """Join the cluster as a cordoned node."""
+    def as_kubernetes_node(self, *taints: str) -> Iterator[None]:
+        """Join the cluster as a cordoned node, with taints of these keys."""
         status = {"addresses": [{"type": "InternalIP", "address": self.address}]}
-        node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": _NAME}, "spec": {"unschedulable": True}}
+        spec = {"unschedulable": True, "taints": [{"key": key, "effect": "NoSchedule"} for key in taints]}
+        node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": _NAME}, "spec": spec}
         file = self.user.home / "node.json"
         file.write_text(json.dumps(node | {"status": status}), encoding="ascii")
         self.user.kubectl("create", f"--filename={file}")
@@ -79,6 +80,11 @@ class Stranger:
             yield
         finally:
             run(["kubectl", "delete", "node", _NAME], self.user.checkout, self.user.environment).succeeded()
+
+
+def accepted(user: Researcher, host: str, targets: Iterable[str]) -> set[str]:
+    """Those of the targets, each ADDRESS:PORT, that accept a connection from a machine."""
+    return set(user.on(host, shlex.join(["python3", "-c", _CONNECT, *targets])).split())
 
 
 @contextmanager

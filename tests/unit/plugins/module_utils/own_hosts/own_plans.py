@@ -31,7 +31,7 @@ def inspected(name, **others):
         "cpus": 16,
         "storage_mb": 10**6,
         "own_units": [],
-        "firewall": {},
+        "firewall": "",
         "owner": "",
         "ports": [22],
         "occupied": [],

@@ -8,14 +8,20 @@ from ipaddress import IPv4Address, IPv4Network, ip_address
 from itertools import combinations
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.cluster_nodes import namenode_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts import units
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import UNIT_FILE, FirewallHost
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import (
+    CHECK_FILE,
+    UNIT_FILE,
+    FirewallHost,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
     firewall_plan,
     firewall_setting_problems,
     node_sources,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
+    SETS,
     TABLE_FILE,
     Table,
     is_loaded,
@@ -26,7 +32,7 @@ from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, in
 
 ANY = str(IPv4Address(0))
 MEMBERS = {"hosts": ["10.0.0.1", "10.0.0.2"], "kubernetes": ["10.42.0.0/24"], "operators": []}
-GIVEN = Table(MEMBERS | {"tcp_ports": ["2181"]})
+GIVEN = Table(MEMBERS | {"tcp_ports": ["2181"], "pod_ports": ["2181"]})
 WITH_A_CLIENT = GROUPS | {"client_hopsfs": ["d"]}
 # From nftables 1.0.6
 LISTING = """\
@@ -93,9 +99,23 @@ def test_each_host_closes_the_ports_of_its_own_tiers():
         "tcp": [1186, 2181, 2888, 3307, 3888, 7000, 8081],
         "shared": [*range(6000, 6064), 8000],
         "udp": [8001],
+        "pods": [1186, 2181, 3307, *range(6000, 6064)],
     }
-    assert ports["b"] == {"tcp": [2181, 2300, 2888, 3888, 7000, 8081], "shared": [8100], "udp": [8101]}
-    assert ports["d"] == {"tcp": [8020, 50070], "shared": [], "udp": []}
+    assert ports["b"] == {
+        "tcp": [2181, 2300, 2888, 3888, 7000, 8081],
+        "shared": [8100],
+        "udp": [8101],
+        "pods": [2181, 2300],
+    }
+    assert ports["d"] == {"tcp": [8020, 50070], "shared": [], "udp": [], "pods": []}
+
+
+def test_only_the_deployments_servers_depend_on_the_firewall():
+    """d has left the group of HopsFS's NameNodes. A zookeeper.service on it would be the owner's."""
+    left = inspected("d", own_units=["hopsfs-namenode.service", units.FIREWALL_UNIT, units.CHECK_UNIT])
+    servers = firewall_plan(plan_of(WITH_A_CLIENT, d=left))["servers"]
+    assert servers["a"] == ["ndb-mgmd.service", "ndb-sql.service", "zookeeper-exporter.service", "zookeeper.service"]
+    assert ("ndb-datanode.service" in servers["b"], servers["d"]) == (True, ["hopsfs-namenode.service"])
 
 
 def test_a_host_is_admitted_at_its_cluster_address_and_that_of_its_default_route():
@@ -119,7 +139,7 @@ def test_a_host_that_has_left_the_inventory_is_no_member():
 
 
 def test_a_host_that_a_table_lacks_is_a_guest():
-    table = {"hosts": ["10.0.0.1", "10.0.0.2/31"]}
+    table = Table({"hosts": ["10.0.0.1"], "operators": ["10.0.0.2/31"], "kubernetes": ["10.0.0.4"]}).trusted
     assert deployed(a=inspected("a", owner=MARK, firewall=table))["guests"] == []
     plan = deployed(WITH_A_CLIENT, a=inspected("a", owner=MARK, firewall=table), d=inspected("d"))
     assert plan["guests"] == ["10.0.0.4"]
@@ -148,6 +168,34 @@ def test_nodes_are_admitted_with_their_pods():
     assert node_sources([node, {"spec": {}, "status": {}}]) == ["10.0.0.9", "10.42.0.0/24", "128.110.0.9"]
 
 
+@pytest.mark.parametrize(
+    ("labels", "taint", "label", "is_admitted"),
+    [
+        ({}, "", "", True),
+        ({}, "node.kubernetes.io/unreachable", "", True),
+        ({}, "node-role.kubernetes.io/control-plane", "", False),
+        ({"kubernetes.io/arch": "arm64"}, "", "", False),
+        ({"openwhisk-role": "core"}, "", "", True),
+        ({"openwhisk-role": "core"}, "", "invoker", False),
+        ({"openwhisk-role": "invoker"}, "", "invoker", True),
+    ],
+)
+def test_only_a_node_that_can_run_namenodes_is_admitted_also_while_it_is_cordoned(labels, taint, label, is_admitted):
+    taints = [{"key": taint, "effect": "NoSchedule"}] if taint else []
+    node = {
+        "metadata": {"labels": labels},
+        "spec": {"unschedulable": True, "taints": taints, "podCIDRs": ["10.42.0.0/24"]},
+    }
+    assert node_sources(namenode_nodes([node], label)) == ["10.42.0.0/24"] * is_admitted
+
+
+def test_the_table_of_0_10_0_keeps_admitting_pods_when_it_is_extended():
+    released = "add element inet lambdafs kubernetes { 10.42.0.0/24 }\nadd element inet lambdafs tcp_ports { 2181 }\n"
+    extended = Table.parse(Table({"tcp_ports": ["9100"]}).keeping(Table.parse(released), SETS).text)
+    assert (extended.ports(), extended.ports("pod_ports")) == ({2181, 9100}, {2181})
+    assert Table.parse(Table({"tcp_ports": ["8020"]}).text).ports("pod_ports") == set()
+
+
 @pytest.mark.parametrize("seed", range(20))
 def test_a_file_admits_exactly_its_members_and_has_no_overlap(seed):
     rng = random.Random(seed)  # noqa: S311
@@ -170,9 +218,11 @@ def test_the_owners_files_and_table_are_recognized_under_our_names(machine):
     listing = "table inet lambdafs {\n}\n"
     assert (machine.host.foreign_parts(""), machine.host.foreign_parts(GIVEN.text)) == ([], [])
     machine.write(UNIT_FILE, "[Service]\n")
+    machine.write(CHECK_FILE, "[Service]\n")
     machine.write(TABLE_FILE, listing)
-    assert machine.host.foreign_parts(listing) == [UNIT_FILE, TABLE_FILE, "table inet lambdafs"]
+    assert machine.host.foreign_parts(listing) == [UNIT_FILE, CHECK_FILE, TABLE_FILE, "table inet lambdafs"]
     machine.write(UNIT_FILE, units.SIGNATURES[units.FIREWALL_UNIT])
+    machine.write(CHECK_FILE, units.SIGNATURES[units.CHECK_UNIT])
     machine.write(TABLE_FILE, GIVEN.text)
     assert machine.host.foreign_parts(listing) == []
 
@@ -185,10 +235,12 @@ def test_a_shared_port_stays_open_only_for_a_program_of_the_owner(machine):
 
 
 def test_a_former_port_stays_closed_while_its_server_listens(machine):
-    machine.write(TABLE_FILE, Table({"tcp_ports": ["3306", "2180"]}).text)
+    machine.write(TABLE_FILE, Table({"tcp_ports": ["3306", "2180", "2889"], "pod_ports": ["3306", "2180"]}).text)
+    machine.listen(2889, unit="zookeeper.service")
     machine.listen(3306, unit="ndb-sql.service")
     machine.listen(2180, unit="mariadb.service")
-    assert machine.host.wanted(GIVEN, [], []).ports() == {2181, 3306}
+    wanted = machine.host.wanted(GIVEN, [], [])
+    assert (wanted.ports(), wanted.ports("pod_ports")) == ({2181, 2889, 3306}, {2181, 3306})
 
 
 def test_only_the_exporters_of_the_deployment_are_closed(machine):
@@ -214,7 +266,7 @@ def test_the_first_table_names_the_clients_that_it_would_refuse(machine):
     machine.socket("01", "10.0.0.5", 22, "192.168.1.8")
     machine.socket("06", "10.0.0.5", 2181, "192.168.1.9")  # closed
     machine.socket("01", "10.0.0.5", 50070, "192.168.1.10")  # outgoing
-    wanted = Table(MEMBERS | {"tcp_ports": ["2181", "50070"]})
+    wanted = Table(MEMBERS | {"tcp_ports": ["2181", "50070"], "pod_ports": ["2181"]})
     (problem,) = machine.host.stranger_problems(wanted)
     assert "from 192.168.1.7 (port 2181), which" in problem
     assert "lambdafs_operator_cidrs" in problem
@@ -234,3 +286,5 @@ def test_refused_addresses_are_named_unless_they_are_members_by_now(machine):
     (warning,) = machine.host.refusal_warnings(GIVEN, LISTING)
     assert "refused 192.168.1.7 (port 1186, 2181), 128.110.0.9 (port 3306) within" in warning
     assert list(machine.host.refusal_warnings(GIVEN, GIVEN.text)) == []
+    (warning,) = machine.host.refusal_warnings(GIVEN, "10.42.0.7 . 2181, 10.42.0.7 . 7000")
+    assert "refused 10.42.0.7 (port 7000) within" in warning

@@ -149,7 +149,7 @@ class Machine:
         self.unit("ndb-mgmd", data_dir="@/var/lib/lambdafs-ndb-mgmd", config="@/etc/lambdafs-ndb/config.ini")
         self.unit("ndb-sql", my_cnf="@/etc/ndb-sql/my.cnf")
         self.unit("ndb-mgmd-shutdown", wait_script="@/usr/local/lib/lambdafs/ndb_await_data_nodes.py")
-        for name in ("zookeeper-exporter", "hopsfs-namenode", "lambdafs-firewall"):
+        for name in ("zookeeper-exporter", "hopsfs-namenode", "lambdafs-firewall", "lambdafs-firewall-check"):
             self.unit(name)
 
     def tear_down(self, check_mode: bool = False, **options) -> dict:
