@@ -123,7 +123,8 @@ def test_a_guest_outlasts_other_tables_and_a_deleted_table_returns(user):
     on_each(user, "nft add table inet theirs; nft delete table inet theirs; systemctl restart zookeeper")
     firewall(user).unchanged()
     assert served(user) == [{POD_PORT, OTHER_PORT}] * 2
-    on_each(user, f"nft flush ruleset; {AWAIT_TABLE}")
+    for command in ("nft flush ruleset", *(f"systemctl {verb} nftables" for verb in ("start", "reload", "stop"))):
+        on_each(user, f"{command} && {AWAIT_TABLE}")
     assert served(user) == [set()] * 2
 
 

@@ -26,6 +26,7 @@ STAYING = (
     *(f"/etc/{name}*" for name in ("alternatives/", "ld.so.cache", "networks", "rc?.d/")),
     "/etc/zookeeper/conf",
     *("/etc/*postgresql*", "/etc/ssl/*", "/var/lib/ucf/*"),  # of the SQL exporter's dependencies
+    *("/etc/fonts/*", "/usr/local/share/fonts", "/etc/pam.d/common-*"),  # of ZooKeeper's dependencies on Debian 13
     "/tmp/hsperfdata_*",
     "/var/lib/systemd/deb-systemd-*",
     *(f"/var/log/{name}*" for name in ("alternatives.log", "apt", "dpkg.log", "fontconfig.log")),
@@ -33,7 +34,8 @@ STAYING = (
 """What docs/teardown.md lists as staying on a host, apart from the files of packages."""
 
 _SKIPPED = (
-    "/dev /proc /run /sys /users /usr/share /var/cache /var/lib/apt /var/lib/dpkg /var/lib/mysql /var/log/journal"
+    "/dev /proc /run /sys /users /usr/share /var/cache /var/lib/apt /var/lib/dpkg /var/lib/mysql /var/log/journal "
+    "/var/log/wtmp.db"
 )
 _DESCRIBE = r"-printf '%p\t%y %u:%g %m %l\n'"
 _CHECKSUMS = r"-type f -exec sha256sum {} + | sed -E 's/(\S+)  (.*)/\2 content\t\1/'"
