@@ -152,7 +152,7 @@ def _remove_volume(host: Host, remover: Remover) -> Iterator[str]:
 
 
 def _remove_firewall(host: Host, remover: Remover, servers: Servers) -> Iterator[str]:
-    """The unit deletes its table when it stops, unless it has failed."""
+    """The table outlives its unit."""
     if FIREWALL_UNIT in servers.units and host.path("/usr/sbin/nft").exists():
         remover.run("/usr/sbin/nft", f"table {TABLE}; delete table {TABLE}")  # the first lets the second succeed
     if f"table {TABLE} " in text_of(saved := host.path("/etc/nftables.conf")):
