@@ -71,7 +71,7 @@ argument_specs:
         version_added: 0.10.0
         description:
           - On your own machines, whether an nftables table on each host closes the deployment's ports to all but its hosts,
-            its Kubernetes nodes and pods, and O(lambdafs_operator_cidrs). V(false) removes the table.
+            the Kubernetes nodes that can run NameNodes, and O(lambdafs_operator_cidrs). V(false) removes the table.
       lambdafs_size:
         type: str
         choices: [paper, trial]
