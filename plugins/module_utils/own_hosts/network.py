@@ -47,9 +47,8 @@ def select_address(found: Found, subnet: IPv4Network | None, earlier: str, peers
         for network, address in _attached(found).items()
         if any(ip_address(peer) in network for peer in peers if peer)
     )
-    candidates = chain(
-        [earlier], joined, found["likely_addresses"], found["addresses"]
-    )  # only new hosts read the peers
+    # Lazy, so that only a new host reads the peers
+    candidates = chain([earlier], joined, found["likely_addresses"], found["addresses"])
     usable = (one for one in candidates if one in found["addresses"])
     return next((one for one in usable if subnet is None or ip_address(one) in subnet), "")
 
