@@ -8,7 +8,6 @@ all:
     # driver_vm_announce_private_ip: true # if that network does not have the default route
     lambdafs_software: ~/lambdafs-bundle
     lambdafs_kubeconfig: ~/.kube/config # without it, you get HopsFS alone
-    lambdafs_hopsfs_database: hopsfs # a file system of its own, apart from λFS's
   hosts:
     node1: {ansible_host: node1.example.org}
     node2: {ansible_host: node2.example.org}

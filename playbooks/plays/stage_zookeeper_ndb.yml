@@ -142,6 +142,21 @@
   vars:
     _state_checkpoint: second
 
+- name: Record the databases before a file system is stored in them
+  hosts: localhost
+  connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  tags: [configure, ndb]
+  tasks:
+    - name: Record the databases of the file systems
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.state
+        tasks_from: databases.yml
+      when: not _state_unfinished.has_recorded_databases | default(true)
+
 - name: Create or migrate the metadata schema
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   <<: *on_vms

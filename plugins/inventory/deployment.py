@@ -21,6 +21,7 @@ description:
   - Sets the sizing that the deployment remembers, such as C(lambdafs_size) and the counts and types of its VMs, as
     variables of the group C(all), unless they are set elsewhere. AWX would store those as settings, so
     C(ansible-inventory --list) exports them in one internal variable, which the playbooks apply.
+  - Sets the defaults of C(lambdafs_ndb_database) and C(lambdafs_hopsfs_database) to the deployment's databases.
   - Skips the nodes of EKS, which carry the same tags as the VMs, so the file needs no C(exclude_filters).
   - Fails if EC2 cannot be queried, or if Ansible skips a file with settings, such as C(all.yml) next to a directory
     C(all). Set C(any_unparsed_is_failed) to have that end the run.
@@ -62,6 +63,7 @@ from ..module_utils.eks.nodes import NODE_COMPONENTS
 from ..module_utils.settings.blanks import blank_problem
 from ..module_utils.settings.paths import local_path
 from ..module_utils.software.tags import software_tags
+from ..module_utils.state.databases import default_databases
 from ..plugin_utils.aws_environment import profile_problem
 from ..plugin_utils.inventory_errors import query_problem, unreadable_file
 from ..plugin_utils.misplaced_settings import COLLECTION, CONNECTION_SETTINGS, hidden_settings, stray_arguments
@@ -149,6 +151,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         sizing, tags = self._sizing(finder, sought, defaults, _state_dir(settings))
         inventory.set_variable("all", "__lambdafs_sizing_tags", sizing_tags(tags))
         inventory.set_variable("all", "__lambdafs_software_tags", software_tags(tags))
+        inventory.set_variable("all", "__lambdafs_databases", default_databases(tags, is_new=not tags))
         # AWX stores the variables of a listing, where they would count as the user's settings
         if context.CLIARGS.get("list"):
             inventory.set_variable("all", "__lambdafs_listed_sizing", sizing)

@@ -19,6 +19,10 @@ options:
     description: The result of M(lambdafs.cluster._validate_scope) for the playbook.
     type: dict
     required: true
+  databases:
+    description: The database of each file system, for the tags of a security group that has to be created.
+    type: dict
+    required: true
   confirm_downgrade:
     description: The name of the deployment, to accept the record of a newer release.
     type: str
@@ -50,6 +54,7 @@ ARGUMENT_SPEC = {
     **RECORDS_SPEC,
     "release": {"type": "str", "required": True},
     "scope": {"type": "dict", "required": True},
+    "databases": {"type": "dict", "required": True},
     "confirm_downgrade": {"type": "str", "default": ""},
 }
 

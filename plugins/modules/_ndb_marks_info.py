@@ -34,6 +34,7 @@ EXAMPLES = "\n# Internal\n"
 #   problem (if the host is unreachable, or the module cannot run there): Why the host could not be inspected. The other
 #     values are then missing.
 #   serves: Whether the SQL node responded.
+#   file_systems (if it responded): The databases that have the schema of a file system, without those of a drill.
 #   restoring: Whether a restore is running or was interrupted.
 #   note: The note of that restore, which may be empty. It is null if it cannot be read.
 #   old_password: Whether the account also accepts its previous password.

@@ -17,8 +17,10 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret
 
 from ..module_utils.software.tags import software_tags
+from ..module_utils.state.databases import recorded_databases
 from ..module_utils.state.operation_tags import HIDDEN
 from ..module_utils.state.records import recorded_tags
+from ..module_utils.unfinished.databases import database_problem
 from ..module_utils.unfinished.findings import Evidence
 from ..module_utils.unfinished.plan import plan
 from ..module_utils.unfinished.table import Run
@@ -72,21 +74,33 @@ def ssh_options(known_hosts: str, private_file: str | None, public_file: str, pu
 
 
 def unfinished_plan(
-    scope: Mapping[str, Any], deployment: Mapping[str, Any], settings: Mapping[str, Any], checkpoint: str
+    scope: Mapping[str, Any],
+    deployment: Mapping[str, Any],
+    settings: Mapping[str, Any],
+    checkpoint: str,
+    databases: Mapping[str, str],
+    given: Sequence[str],
 ) -> dict[str, Any]:
-    """What a run does about unfinished operations.
+    """What a run does about unfinished operations, and whether it may use its databases.
 
     Args:
         scope: the result of validate_scope for the playbook.
         deployment: the fields of Evidence.
         settings: the run's sizing, and the archives and `confirm_resize` if they are set.
         checkpoint: `first` before a run starts VMs and prepares SSH, `second` afterwards, and `only` in other runs.
+        databases: the database of each file system in this run.
+        given: the file systems whose database the user has set.
     """
     confirms_resize = settings.get("confirm_resize") == deployment["cluster_name"]
     run = Run(scope["playbook"], frozenset(scope["tags"]), scope["is_complete"], confirms_resize)
     directories = {name: Path(deployment[name]).expanduser() for name in ("state_dir", "experiment_dir")}
     command = partial(playbook_command, context.CLIARGS, os.environ, constants.DEFAULT_HOST_LIST)
-    return plan(run, Evidence(**{**deployment, **directories}), settings, command, checkpoint)
+    evidence = Evidence(**{**deployment, **directories})
+    planned = plan(run, evidence, settings, command, checkpoint)
+    return planned | {
+        "refusal": database_problem(run, evidence, databases, given) or planned["refusal"],
+        "has_recorded_databases": recorded_databases(evidence.tags) == databases,
+    }
 
 
 def storable_settings(settings: Mapping[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,9 @@ from typing import Any
 import pytest
 import yaml
 from ansible.template import trust_as_template
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.omissions import DATABASES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.databases import default_databases
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -56,6 +58,9 @@ def test_defaults_and_argument_specs_agree_on_every_value(role: Path, monkeypatc
         template = trust_as_template(value) if isinstance(value, str) else value
         assert Roles(role.name).value(name) == Roles(role.name, documented=template).value("documented"), name
         del defaults[name]
+    # The documented databases are those of a new deployment
+    new = {"__lambdafs_databases": default_databases({}, is_new=True)}
+    defaults |= {name: Roles(role.name, **new).value(name) for name in {*DATABASES.values()} & defaults.keys()}
     # A spec cannot hold a template for a number or a boolean, and shows no internal variable
     for name, spec in options_of(role).items():
         text = str(defaults.get(name))

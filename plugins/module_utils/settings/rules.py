@@ -514,7 +514,7 @@ def aws_limit_warnings(settings: Settings) -> list[str]:
 
 
 def shared_database_warnings(settings: Settings, hopsfs_namenodes: int) -> list[str]:
-    """A warning if NameNodes of both systems can serve one database with a cache, which the other never invalidates.
+    """A warning if NameNodes of both systems can serve one database.
 
     Args:
         settings: of the deployment.
@@ -524,12 +524,12 @@ def shared_database_warnings(settings: Settings, hopsfs_namenodes: int) -> list[
     wanted = str(settings.get("lambdafs_hopsfs_namenode_count", "")).strip()
     both_live = settings.get("lambdafs_eks") and (wanted.strip("0") if wanted else hopsfs_namenodes)
     caches = [name for name in ("lambdafs_namenode_cache", "lambdafs_hopsfs_cache") if settings.get(name)]
-    if not (both_live and caches) or database is None or database != settings.get("lambdafs_hopsfs_database"):
+    if not both_live or database is None or database != settings.get("lambdafs_hopsfs_database"):
         return []
+    stale = f", and reads can be stale with {' and '.join(caches)}" if caches else ""
     return [
-        f"λFS and HopsFS both serve database {database} and neither invalidates the other's cache, so reads can be"
-        f" stale with {' and '.join(caches)}; use each system on its own paths, or give HopsFS an empty file system of"
-        " its own with lambdafs_hopsfs_database"
+        f"λFS and HopsFS both serve database {database}, where they ignore each other's subtree locks{stale}; use each"
+        " system on its own paths, or give HopsFS an empty file system of its own with lambdafs_hopsfs_database"
     ]
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from ..aws.deployment.kinds import Owner
 from ..aws.deployment.listing import list_resources
 from ..common.aws_resources import select_security_group
+from .databases import database_tags
 from .records import Records, in_file, in_group
 
 TAG = "Release:lambdafs.cluster"
@@ -39,7 +40,8 @@ def check_release(task: Any) -> dict[str, Any]:
         (one for one in groups if TAG in one["tags"]), select_security_group(groups, store["group_name"], name)
     )
     if not group:
-        return {"changed": False, "resources": resources, "pending_tags": {TAG: params["release"]}}
+        pending = {TAG: params["release"], **database_tags(params["databases"])}
+        return {"changed": False, "resources": resources, "pending_tags": pending}
     result = _check(task, in_group(ec2, group))
     return result if result.get("failed") else result | {"resources": resources}
 

@@ -38,8 +38,8 @@ lambdafs_hopsfs_handlers: "{{ __lambdafs_sized.hopsfs_handlers }}"
 
 # NDB, the metadata database
 lambdafs_ndb_replicas: 2
-lambdafs_ndb_database: vanilla_hopsfs
-lambdafs_hopsfs_database: "{{ lambdafs_ndb_database }}"
+lambdafs_ndb_database: "{{ __lambdafs_databases.lambdafs | default('vanilla_hopsfs') }}"
+lambdafs_hopsfs_database: "{{ __lambdafs_databases.hopsfs | default(lambdafs_ndb_database) }}"
 lambdafs_ndb_user: hops
 lambdafs_ndb_password: ""
 

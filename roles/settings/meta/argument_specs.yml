@@ -159,13 +159,15 @@ argument_specs:
         type: str
         default: vanilla_hopsfs
         description:
-          - Name of the database that holds the metadata.
+          - Name of the database that holds λFS's metadata.
+          - Unless it is set, an existing deployment keeps its database.
       lambdafs_hopsfs_database:
         type: str
-        default: "{{ lambdafs_ndb_database }}"
+        default: hopsfs_metadata
         description:
           - Name of the database that holds HopsFS's metadata.
-          - The default is λFS's database. Neither system invalidates the other's cache, so do not use both on the same paths.
+          - Unless it is set, an existing deployment keeps its database, and roles in your own playbooks use λFS's.
+          - In a shared database, the two systems ignore each other's subtree locks, so do not use both on the same paths.
       lambdafs_ndb_user:
         type: str
         default: hops

@@ -18,6 +18,15 @@ __lambdafs_records:
   group_name: "{{ lambdafs_security_group_name }}"
   cluster_name: "{{ lambdafs_cluster_name }}"
   project: "{{ lambdafs_project }}"
+# The database of each file system in this run. The inventory, or the role own_hosts, sets __lambdafs_databases to their defaults
+__lambdafs_run_databases: >-
+  {{ {'lambdafs': lambdafs_ndb_database, 'hopsfs': lambdafs_hopsfs_database}
+     | combine(hostvars.localhost.driver_vm_databases | default({})) }}
+# The file systems whose database the user has set. hostvars has no defaults
+__lambdafs_given_databases: >-
+  {{ ['lambdafs'] * (hostvars.localhost.lambdafs_ndb_database is defined)
+     + ['hopsfs'] * (hostvars.localhost.lambdafs_hopsfs_database is defined)
+     + hostvars.localhost.driver_vm_databases | default({}) | list }}
 # Whether λFS's NameNodes cache metadata. An experiment sets __lambdafs_measures_cache, because -e would override the setting
 __lambdafs_namenode_cache: "{{ lambdafs_namenode_cache | bool or __lambdafs_measures_cache | default(false) }}"
 

@@ -9,4 +9,4 @@ inputs:
 results:
   _state_deployment: the identity of the deployment; defined after identity.yml
   _state_release: the listing of the security groups, and `pending_tags` for a group that has to be created
-  _state_unfinished: the unfinished operations, and what this run does about them
+  _state_unfinished: the unfinished operations, what this run does about them, and whether its databases are recorded

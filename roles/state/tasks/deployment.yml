@@ -6,12 +6,21 @@
     store: "{{ __lambdafs_records }}"
     release: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
     scope: "{{ __lambdafs_scope }}"
+    databases: "{{ __lambdafs_run_databases }}"
     confirm_downgrade: "{{ confirm_downgrade | default('') | lambdafs.cluster._or_empty }}"
   register: _state_release
   when:
     - __lambdafs_scope is defined
     - __lambdafs_scope.playbook not in ['status', 'stop', 'support_bundle', 'teardown']
     - __lambdafs_on_aws or not _own_hosts_plan.problems # the run is about to be rejected
+
+# Once its hosts are recorded, a deployment without this record would pass for one of an earlier release
+- name: Record the databases of a new deployment on your own machines
+  ansible.builtin.import_tasks: databases.yml
+  when:
+    - not __lambdafs_on_aws and __lambdafs_scope.playbook | default('') == 'site'
+    - not _own_hosts_plan.problems and _own_hosts_plan.record.path is not file
+    - __lambdafs_scope.tags | difference(['health', 'preflight', 'verify']) | length > 0
 
 - name: Check that the deployment exists
   lambdafs.cluster._deployment_search:

@@ -26,7 +26,8 @@
   ansible.builtin.set_fact:
     _state_unfinished: >-
       {{ __lambdafs_scope
-         | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, _state_checkpoint | default('only')) }}
+         | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, _state_checkpoint | default('only'),
+                                             __lambdafs_run_databases, __lambdafs_given_databases) }}
 
 - name: End the role if no operation is unfinished
   ansible.builtin.meta: end_role

@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system impor
 from moto import mock_aws
 
 from tests.repository import ROOT
+from tests.unit.roles.role_templates import Roles
 from tests.unit.static_hosts import play
 
 OWNER = {"Cluster": "lambdafs", "Project": "LambdaFS"}
@@ -37,7 +38,7 @@ def tagged(kind, tags):
 
 @pytest.fixture
 def variables(monkeypatch, tmp_path):
-    """Returns the variables that the inventory sets for a deployment with one VM and these tags."""
+    """Returns the variables that the inventory sets for a deployment with one VM, and a group unless `tags` is None."""
 
     def read(tags, **options):
         with monkeypatch.context() as patch, mock_aws():
@@ -51,7 +52,9 @@ def variables(monkeypatch, tmp_path):
                 patch.delenv(name, raising=False)
             patch.setenv("LAMBDAFS_STATE_DIR", str(tmp_path))
             ec2 = boto3.client("ec2", region_name="us-east-1")
-            ec2.create_security_group(GroupName="ours", Description="ours", **tagged("security-group", OWNER | tags))
+            if tags is not None:
+                group = tagged("security-group", OWNER | tags)
+                ec2.create_security_group(GroupName="ours", Description="ours", **group)
             server = OWNER | {"Name": "server", "Component": "ZooKeeperVM", "Index": "0"}
             ec2.run_instances(ImageId="ami-12c6146b", MinCount=1, MaxCount=1, **tagged("instance", server))
             sources = [str(ROOT / "inventory" / "lambdafs.aws_ec2.yml")]
@@ -94,3 +97,18 @@ def test_adoption_reads_what_aws_does_not_show_from_the_state_directory(variable
     assert "lambdafs_namenode_deployments" not in variables(STORED), "the tags count once they exist"
     with pytest.raises(AnsibleError):
         variables({})
+
+
+@pytest.mark.parametrize("is_listing", [False, True])
+@pytest.mark.parametrize(
+    ("tags", "expected"),
+    [
+        (None, "vanilla_hopsfs hopsfs_metadata"),
+        (STORED, "vanilla_hopsfs vanilla_hopsfs"),
+        (STORED | {"Databases:lambdafs.cluster": "lambdafs=A_1 hopsfs=b"}, "A_1 b"),
+    ],
+    ids=["new", "earlier", "recorded"],
+)
+def test_a_deployment_keeps_its_databases_and_a_new_one_gets_two(variables, tags, expected, is_listing):
+    roles = Roles("settings", **variables(tags, list=is_listing))
+    assert roles.value("lambdafs_ndb_database ~ ' ' ~ lambdafs_hopsfs_database") == expected

@@ -16,7 +16,7 @@ SHARED = {"lambdafs_eks": True, "lambdafs_ndb_database": "one", "lambdafs_hopsfs
 @pytest.mark.parametrize(
     ("changes", "running", "stale"),
     [
-        ({"lambdafs_hopsfs_namenode_count": ""}, 1, []),
+        ({"lambdafs_hopsfs_namenode_count": ""}, 1, ["locks"]),
         ({"lambdafs_hopsfs_namenode_count": "", "lambdafs_namenode_cache": True}, 0, []),
         ({"lambdafs_hopsfs_namenode_count": "", "lambdafs_namenode_cache": True}, 1, ["lambdafs_namenode_cache"]),
         ({"lambdafs_hopsfs_namenode_count": "0", "lambdafs_namenode_cache": True}, 1, []),
@@ -25,7 +25,7 @@ SHARED = {"lambdafs_eks": True, "lambdafs_ndb_database": "one", "lambdafs_hopsfs
         ({"lambdafs_eks": False, "lambdafs_hopsfs_cache": True}, 1, []),
     ],
 )
-def test_a_cache_on_a_database_that_two_live_systems_serve_gets_a_warning(
+def test_a_database_that_two_live_systems_serve_gets_a_warning(
     changes: dict[str, Any], running: int, stale: list[str]
 ) -> None:
     warnings = shared_database_warnings(SHARED | changes, running)

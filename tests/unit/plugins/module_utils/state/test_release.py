@@ -5,6 +5,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.databases import TAG as DATABASES_TAG
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.release import TAG, check_release
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -17,6 +18,7 @@ def check(tags, playbook="site", run_tags=("all",), check_mode=False, group_name
         "store": {"cluster_name": "c", "project": "p", "group_name": group_name},
         "release": "0.10.0",
         "scope": {"playbook": playbook, "tags": run_tags, "is_complete": "all" in run_tags},
+        "databases": {"lambdafs": "a", "hopsfs": "b"},
         "confirm_downgrade": "",
     }
     listed = [{"Key": key, "Value": value} for key, value in {"Cluster": "c", "Project": "p", **(tags or {})}.items()]
@@ -53,7 +55,7 @@ def test_a_rerun_writes_nothing():
 
 def test_a_new_group_is_created_with_the_record():
     result, written = check(None)
-    assert (result["pending_tags"], written) == ({TAG: "0.10.0"}, [])
+    assert (result["pending_tags"], written) == ({TAG: "0.10.0", DATABASES_TAG: "lambdafs=a hopsfs=b"}, [])
 
 
 @pytest.mark.parametrize("confirmation", ["", "true", "another"])

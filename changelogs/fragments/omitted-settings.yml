@@ -1,0 +1,14 @@
+---
+breaking_changes:
+  - >-
+    A new deployment stores HopsFS in its own database, ``hopsfs_metadata``, because λFS and HopsFS ignore each other's subtree
+    locks in a shared one. The two no longer see each other's files, and ``confirm_format`` erases both. Existing deployments keep
+    their databases. To share one in a new deployment, or before you restore a backup of a shared database into it, run ``site.yml``
+    once with ``-e lambdafs_hopsfs_database=vanilla_hopsfs``.
+bugfixes:
+  - >-
+    A run without ``lambdafs_ndb_database`` or ``lambdafs_hopsfs_database`` no longer formats an empty file system in place of the
+    deployment's. The names are remembered. A deployment of an earlier release rejects such a run until ``site.yml`` has recorded them.
+  - >-
+    NDB's limits for tables, indexes and attributes allow for both databases. A deployment with two databases and more than 80
+    NameNode deployments gets a rolling restart of NDB.
