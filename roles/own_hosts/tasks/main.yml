@@ -54,6 +54,9 @@
 
 - name: Replace what is read from AWS
   ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
+    __lambdafs_databases: >-
+      {{ __lambdafs_records | lambdafs.cluster._recorded_tags
+         | lambdafs.cluster._default_databases(_own_hosts_plan.record.path is not file) }}
     __lambdafs_hosts: "{{ _own_hosts_plan.used }}"
     __lambdafs_listed: "{{ _own_hosts_plan.listing }}"
     __lambdafs_may_be_booting: false
