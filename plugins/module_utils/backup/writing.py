@@ -65,6 +65,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         "part_bytes": {str(part["node_id"]): part["bytes"] for part in parts},
         "part_contents": {str(part["node_id"]): part["contents"] for part in parts},
     }
+    described["file_systems"] = ndb.get("file_systems", {})
     manifest = {
         "format": FORMAT,
         "cluster": cluster,

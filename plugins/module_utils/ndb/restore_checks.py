@@ -64,7 +64,7 @@ def replacement_problems(
     if absent:
         problems.append(
             f"The backup contains the databases {', '.join(backup['databases'])}, expected {', '.join(absent)}, which "
-            "the file systems use: set lambdafs_ndb_database and lambdafs_hopsfs_database to those of the backup"
+            "the SQL nodes serve: set ndb_sql_database and ndb_sql_further_databases to those of the backup"
         )
     matches = [_DEPLOYMENT_TABLE.fullmatch(one["name"]) for one in backup["tables"] if one["database"] in databases]
     saved = max((int(found[1]) + 1 for found in matches if found), default=0)

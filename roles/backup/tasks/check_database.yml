@@ -7,6 +7,17 @@
       for a restore: start them with playbooks/start.yml. Nothing was changed.
     quiet: true
 
+- name: Check that the file systems use the databases of the backup
+  ansible.builtin.assert:
+    that: __backup_database_problem | length == 0
+    fail_msg: "{{ __backup_database_problem }}"
+    quiet: true
+  vars:
+    __backup_database_problem: >-
+      {{ _backup_source.ndb
+         | lambdafs.cluster._restored_database_problem(__lambdafs_run_databases, __lambdafs_given_databases) }}
+  when: not __backup_is_drill
+
 - name: Query the SQL nodes
   connection: ssh
   become: true
