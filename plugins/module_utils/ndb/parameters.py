@@ -220,6 +220,14 @@ def schema_limits(deployments: int) -> dict[str, int]:
     return limits
 
 
+def equivalent_deployments(deployments: int, databases: int) -> int:
+    """The number of deployments with which one schema has as many objects as these databases together.
+
+    The 77 tables that every schema has equal those of 39 deployments, and its indexes and attributes those of fewer.
+    """
+    return databases * deployments + (databases - 1) * 39
+
+
 def clamp(number: int, low: int, high: int) -> int:
     """The number, but at least `low` and at most `high`."""
     return max(low, min(number, high))

@@ -16,7 +16,9 @@ ndb_mgmd_datanode_port: 2202
 # Size of the data node hosts; 0 queries the hosts
 ndb_mgmd_datanode_memory_mb: 0
 ndb_mgmd_datanode_cpus: 0
-ndb_mgmd_deployments: "{{ lambdafs_namenode_deployments }}"
+ndb_mgmd_deployments: >-
+  {{ lambdafs_namenode_deployments | int
+     | lambdafs.cluster._equivalent_deployments([lambdafs_ndb_database, lambdafs_hopsfs_database] | unique | length) }}
 
 # Data node memory, such as 8G; empty values are sized to the host
 ndb_mgmd_data_memory: ""

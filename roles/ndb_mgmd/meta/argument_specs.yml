@@ -57,7 +57,7 @@ argument_specs:
         type: int
         description:
           - Number of NameNode deployments that the schema object limits are sized for; they always allow at least 200. Defaults
-            to C(lambdafs_namenode_deployments).
+            to C(lambdafs_namenode_deployments), and with a database for each file system to twice as many and 39 more.
       ndb_mgmd_data_memory:
         type: str
         default: ''

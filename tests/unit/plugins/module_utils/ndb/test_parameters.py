@@ -20,6 +20,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
     strongest,
 )
 
+from tests.unit.roles.role_templates import Roles
+
 SMALL = {
     "DataMemory": "80M",
     "SharedGlobalMemory": "24M",
@@ -106,6 +108,17 @@ def test_limits_are_large_enough_for_the_schema(deployments: int) -> None:
     assert limits["MaxNoOfOrderedIndexes"] >= 102 + 3 * room + 9
     assert limits["MaxNoOfUniqueHashIndexes"] >= 13
     assert limits["MaxNoOfAttributes"] >= 692 + 21 * room + 9
+
+
+@pytest.mark.parametrize("deployments", [4, 20, 80, 81, 200, 1000])
+def test_limits_are_large_enough_for_a_schema_in_each_database(deployments: int) -> None:
+    given = {"lambdafs_namenode_deployments": str(deployments), "lambdafs_hopsfs_database": "other"}
+    limits = schema_limits(Roles("settings", "ndb_mgmd", **given).value("ndb_mgmd_deployments"))
+    assert limits["MaxNoOfTables"] >= 2 * (77 + 2 * deployments) + 9
+    assert limits["MaxNoOfOrderedIndexes"] >= 2 * (102 + 3 * deployments) + 9
+    assert limits["MaxNoOfAttributes"] >= 2 * (692 + 21 * deployments) + 9
+    assert (limits == schema_limits(200)) == (deployments <= 80)
+    assert Roles("settings", "ndb_mgmd", lambdafs_namenode_deployments=200).value("ndb_mgmd_deployments") == 200
 
 
 def test_growing_to_200_deployments_changes_no_limit() -> None:
