@@ -22,6 +22,7 @@ EXAMPLES = "\n# Internal\n"
 #   server_addresses: The addresses in the configurations of ZooKeeper and NDB.
 #   user: The login that the deployment has given its files to.
 #   ndb_password: The password in Hadoop's configuration.
+#   database: The database in Hadoop's configuration.
 #   ssh_key: A driver's private key.
 #   ssh_public_key: Its public key.
 #   api_key: OpenWhisk's system key.

@@ -51,6 +51,7 @@ def read_host(host: Host) -> dict[str, Any]:
         "server_addresses": sorted(set(_ADDRESS.findall("\n".join(members)))),
         "user": account.pw_name if account else "",
         "ndb_password": parse(text, "properties").get(_PASSWORD, "") if text else "",
+        "database": parse(text, "properties").get("com.mysql.clusterj.database", "") if text else "",
         "ssh_key": text_of(key),
         # With the key's own comment, which tells a generated key from the user's
         "ssh_public_key": host.run(["ssh-keygen", "-y", "-P", "", "-f", str(key)]) if key.is_file() else "",

@@ -14,6 +14,8 @@ from ..ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
 from ..own_hosts.inventory import HADOOP_GROUPS
 from ..own_hosts.network import select_address
 from ..own_hosts.record import HOSTS_FILE, Host, Record, assign_indexes, read_record
+from ..settings.omissions import DATABASES
+from ..state.databases import database_tags
 
 Found = Mapping[str, Mapping[str, Any]]
 
@@ -53,6 +55,7 @@ def own_recovery_plan(
     wanted = [name for name in _WITHOUT if settings["generates"][name]]
     secrets = {name: value for name in wanted if (value := _agreed(read, name))}
     contents = {**dict(_secret_files(secrets, _agreed(read, "ssh_public_key"))), HOSTS_FILE: record.text}
+    contents = _records(read, groups) | contents
     missing = {directory / name: text for name, text in contents.items() if not (directory / name).exists()}
     parents = sorted({path.parent for path in missing if not path.parent.exists()})
     return {
@@ -117,6 +120,15 @@ def _hosts(found: Found, read: Found, groups: Mapping[str, Sequence[str]], first
         login = read[name]["user"] or one["user"], one["group"], one["home"]
         hosts[name] = Host(address, *login, one["memory_mb"], list(one["host_keys"]), indexes, one["ssh_port"])
     return hosts
+
+
+def _records(read: Found, groups: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """The file that records the databases, if the drivers show both."""
+    databases = {
+        system: _agreed({name: read[name] for name in groups.get(f"driver_{system}", ()) if name in read}, "database")
+        for system in DATABASES
+    }
+    return {"records.json": json.dumps(database_tags(databases)) + "\n"} if all(databases.values()) else {}
 
 
 def _agreed(read: Found, name: str) -> str:

@@ -9,6 +9,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery.host import api_key, read_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery.plan import own_recovery_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown.host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.databases import recorded_databases
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.records import in_file
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import ADDRESSES, GROUPS, MARK, inspected, plan_of
 from tests.unit.plugins.module_utils.own_teardown.test_own_teardown_host import HADOOP, Machine
@@ -26,15 +28,18 @@ IDS = {
 def host(name, read=None, **found):
     usual = {"ids": IDS.get(name, {}), "has_hadoop": name == "b", "server_addresses": [*ADDRESSES.values()], "user": ""}
     secrets = SECRETS if name == "b" else dict.fromkeys(SECRETS, "")
-    return {"found": inspected(name, **{"owner": MARK} | found), "read": usual | secrets | (read or {})}
+    return {
+        "found": inspected(name, **{"owner": MARK} | found),
+        "read": usual | secrets | {"database": f"of_{name}"} | (read or {}),
+    }
 
 
 @pytest.fixture
 def recover(tmp_path):
-    def recovered(confirmation="lambdafs", generates=True, **hosts):
+    def recovered(confirmation="lambdafs", generates=True, groups=GROUPS, **hosts):
         settings = {"cluster": "lambdafs", "confirmation": confirmation, "first_server_id": 0}
         settings["generates"] = dict.fromkeys(SECRETS, generates)
-        plan = own_recovery_plan({name: host(name) for name in "abc"} | hosts, GROUPS, str(tmp_path), settings)
+        plan = own_recovery_plan({name: host(name) for name in "abc"} | hosts, groups, str(tmp_path), settings)
         for file in plan["files"]:
             path = Path(file["path"])
             path.write_text(file["content"], encoding="utf-8") if "content" in file else path.mkdir()
@@ -71,6 +76,11 @@ def test_only_missing_files_are_written_and_no_secret_is_reported(recover, tmp_p
         '{"system": "id:word"}\n',
     ]
     assert recover()["files"] == []
+
+
+def test_the_databases_are_those_of_the_drivers(recover, tmp_path):
+    recover(groups={**GROUPS, "driver_lambdafs": ["a"]})
+    assert recorded_databases(in_file(str(tmp_path / "records.json")).tags) == {"lambdafs": "of_a", "hopsfs": "of_b"}
 
 
 def test_a_secret_that_a_setting_supplies_is_not_stored(recover):
