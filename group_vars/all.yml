@@ -113,12 +113,13 @@
 ## first start of the database.
 # lambdafs_ndb_replicas: 2
 
-## Name of the database that holds the metadata.
+## Name of the database that holds λFS's metadata. Unless it is set, an existing deployment keeps its database.
 # lambdafs_ndb_database: vanilla_hopsfs
 
-## Name of the database that holds HopsFS's metadata. The default is λFS's database. Neither system invalidates
-## the other's cache, so do not use both on the same paths.
-# lambdafs_hopsfs_database: "{{ lambdafs_ndb_database }}"
+## Name of the database that holds HopsFS's metadata. Unless it is set, an existing deployment keeps its
+## database, and roles in your own playbooks use λFS's. In a shared database, the two systems ignore each other's
+## subtree locks, so do not use both on the same paths.
+# lambdafs_hopsfs_database: hopsfs_metadata
 
 ## Database account of the file systems.
 # lambdafs_ndb_user: hops

@@ -8,6 +8,7 @@ action_groups:
     - _aws_prices_info
     - _aws_retry
     - _deadline
+    - _deployment_databases
     - _deployment_identity
     - _deployment_operation
     - _deployment_release

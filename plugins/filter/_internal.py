@@ -35,6 +35,7 @@ from ..module_utils.aws.sizing.volume_plan import volume_plan
 from ..module_utils.aws.tags.plan import kept_tags, removed_tags, tag_record_additions
 from ..module_utils.aws.teardown.summary import teardown_plan
 from ..module_utils.awx.survey import awx_survey
+from ..module_utils.backup.databases import restored_database_problem
 from ..module_utils.benchmark.completeness import lost_namenode_problems, pending_problems
 from ..module_utils.benchmark.cpu_use import cpu_facts
 from ..module_utils.benchmark.failure import benchmark_failure
@@ -74,7 +75,7 @@ from ..module_utils.ndb.mgmd_plan import mgmd_steps
 from ..module_utils.ndb.nodes import describe_nodes
 from ..module_utils.ndb.openpgp import gpg_key_listing
 from ..module_utils.ndb.package_plan import ndb_version_problems, package_plan
-from ..module_utils.ndb.parameters import needed_memory_mib
+from ..module_utils.ndb.parameters import equivalent_deployments, needed_memory_mib
 from ..module_utils.ndb.planned_size import planned_size_report
 from ..module_utils.ndb.role_checks import repository_key_problems
 from ..module_utils.ndb.sql_plan import sql_tier_plan
@@ -124,6 +125,7 @@ from ..module_utils.settings.outputs import kubeconfig_problems, output_problems
 from ..module_utils.settings.paths import local_path, local_source
 from ..module_utils.settings.text import as_dict, as_list
 from ..module_utils.software.builds import build_report, client_problems
+from ..module_utils.state.databases import default_databases
 from ..module_utils.state.records import recorded_tags
 from ..module_utils.state.renewal_plan import renewal_plan
 from ..module_utils.state.sync import shared_state
@@ -194,6 +196,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     deadline_estimate_line,
     deadline_policies,
     decrypted,
+    default_databases,
     deployment_tuning,
     describe_nodes,
     describe_servers,
@@ -203,6 +206,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     eks_role_binding_problems,
     eks_role_ownership_problems,
     endpoint_ranges,
+    equivalent_deployments,
     excluded_hosts,
     experiment_forecast,
     experiment_group_sizes,
@@ -290,6 +294,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     repository_key_problems,
     restart_cutoff,
     restart_rounds,
+    restored_database_problem,
     results_dir_problem,
     rollout_is_refused,
     scaled_hosts,
