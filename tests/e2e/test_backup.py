@@ -102,8 +102,9 @@ def test_a_restore_that_needs_confirmation_or_would_drop_a_view_changes_nothing(
     unconfirmed = site.play(RESTORE).rejected(f"({TABLE})", f"confirm_restore={CLUSTER}", stored(site)[-1].name)
     assert f"{ROWS} rows" in unconfirmed.text
     sql(site, f"CREATE VIEW {DATABASE}.mine AS SELECT 1")
-    others = ("-e", "lambdafs_namenode_deployments=1", "-e", "lambdafs_hopsfs_database=other")
-    site.play(RESTORE, *CONFIRMED, *others).failed(f"{DATABASE}.mine", "expected other")
+    site.play(RESTORE, *CONFIRMED, "-e", "lambdafs_hopsfs_database=other").rejected("lambdafs_hopsfs_database=other")
+    fewer = site.play(RESTORE, *CONFIRMED, "-e", "lambdafs_namenode_deployments=1")
+    fewer.failed(f"{DATABASE}.mine", "lambdafs_namenode_deployments")
     sql(site, f"DROP VIEW {DATABASE}.mine")
     assert site.play(RESTORE, "--check", *CONFIRMED).succeeded().changed["localhost"] > 0
     assert (rows(site), stored(site, "before*")) == (ROWS, [])

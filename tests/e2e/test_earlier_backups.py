@@ -7,8 +7,10 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.harness import releases
+from tests.e2e.harness.advice import advice
 from tests.e2e.harness.site import QUICK_CHECKPOINTS, Site
 from tests.e2e.services.backups import BACKUP, CONFIRMED, RESTORE, SMALLEST, in_s3, insert, rows
+from tests.e2e.services.database import HOPSFS_DATABASE, SHARED_DATABASE, sql
 
 pytestmark = pytest.mark.e2e
 
@@ -22,6 +24,17 @@ def site(deployed) -> Site:
     site.client("s3").create_bucket(Bucket="backups")
     insert(site, "first", ROWS)
     return site
+
+
+def test_a_backup_of_a_shared_database_restores_once_hopsfs_uses_that_database(site: Site, tmp_path: Path) -> None:
+    directory = ("-e", f"backup_location={tmp_path}/backups")
+    sql(site, f"DROP DATABASE {HOPSFS_DATABASE}")
+    releases.checked_out(site, "53cfbba", tmp_path / "released").play(BACKUP, *directory).succeeded()
+    insert(site, "later", 7)
+    refused = site.play(RESTORE, *QUICK, *directory).rejected(SHARED_DATABASE)
+    site.shell(advice(refused, RESTORE)).succeeded()
+    site.play(RESTORE, *QUICK, *directory).succeeded()
+    assert rows(site) == ROWS
 
 
 @pytest.mark.parametrize("commit", ["991f2bb", "53cfbba", "c6f01049"])

@@ -130,7 +130,7 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     assert all(float(row["throughput_ops_per_s"]) > 0 and float(row["latency_p99_ms"]) > 0 for row in rows)
     assert {(row["failed_ops"], row["warmup_trials"], row["caveat"]) for row in rows} == {("0", "1", "emulated lab")}
     assert all(float(row["lifetime_usd_per_million_ops"]) >= float(row["use_usd_per_million_ops"]) for row in rows)
-    assert len({row["namespace_inodes"] for row in rows}) == 1
+    assert len({(row["system"], row["namespace_inodes"]) for row in rows}) == 2
     assert has_figure(site, "small")
     site.play(EXPERIMENT, *wanted).unchanged()
 

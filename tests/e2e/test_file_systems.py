@@ -9,7 +9,7 @@ import pytest
 
 from lab.hadoop.basic_test import DEFAULT_CONFIGURATION
 from tests.e2e.harness.site import CLUSTER, COMPLETE_DEPLOYMENTS
-from tests.e2e.services.database import DATABASE, MANAGER
+from tests.e2e.services.database import DATABASE, MANAGER, SHARED_DATABASE
 from tests.e2e.services.drivers import (
     BENCHMARK,
     DRIVER,
@@ -171,9 +171,10 @@ def test_kubectl_on_the_driver_can_only_read_the_namespace_of_openwhisk(site, tm
 
 
 def test_a_file_system_in_use_is_not_formatted(site):
-    """Also with a confirmation, because the other system has the same database."""
+    """Also with a confirmation, if the other system has the same database."""
     assert "Permission denied" not in on_driver(site, "hdfs dfs -mkdir /used 2>&1")
-    site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
-    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    confirmed = site.play("site.yml", "-e", f"confirm_format={CLUSTER}", "-e", SHARED_DATABASE)
+    confirmed.rejected("lambdafs_hopsfs_database", DATABASE)
+    assert (formats(site, DRIVER), formats(site, HOPSFS_DRIVER)) == (1, 1)
     assert "/used" in on_driver(site, "hdfs dfs -ls /")
     on_driver(site, "hdfs dfs -rm -r /used")

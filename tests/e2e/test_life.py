@@ -135,7 +135,7 @@ def test_site_ends_with_a_file_system_that_responds(site, platform, first_run):
         Task("Wait for the data nodes to start"),
     ), "data nodes start while ZooKeeper is configured"
     assert site.ssh(site.instance(MANAGER), "sudo sh -c umask").strip() == "0077", "as on a hardened image"
-    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert (formats(site, DRIVER), formats(site, HOPSFS_DRIVER)) == (1, 1)
     assert addon_states(site) == {"ACTIVE"}, "they are never degraded in a first run"
     assert set(platform.actions()) == action_names(COMPLETE_DEPLOYMENTS)
     assert platform.revisions() == [(1, "superseded"), (2, "deployed")]
@@ -202,7 +202,7 @@ def test_a_second_run_changes_nothing(site, platform):
     assert result.changed.keys() == {"localhost", *VMS}
     assert (platform.revisions(), platform.versions()) == before
     assert "[SUCCESS]" in result.output
-    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert (formats(site, DRIVER), formats(site, HOPSFS_DRIVER)) == (1, 1)
 
 
 def root_entries(site):

@@ -45,7 +45,7 @@ def test_the_database_is_healthy(site: Site) -> None:
         "SELECT COUNT(*) FROM information_schema.tables WHERE engine = 'ndbcluster' "
         "AND table_name REGEXP '^(invalidations|write_acks)_deployment[0-9]+$'",
     )
-    assert int(tables) == 2 * DEPLOYMENTS
+    assert int(tables) == 2 * 2 * DEPLOYMENTS  # in the database of each file system
 
 
 def test_a_second_run_changes_nothing_and_the_password_is_never_shown(site: Site) -> None:

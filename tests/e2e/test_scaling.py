@@ -70,7 +70,7 @@ def test_clients_that_differ_are_repaired_and_the_others_skipped(site):
     assert [vm[0] in written for vm in (edited, locked, intact)] == [True, True, False]
 
 
-def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
+def test_clients_go_and_namenodes_of_hopsfs_serve_their_own_file_system(site):
     others = identities(running(site)) - identities(running(site, Component=CLIENTS))
     one_namenode = extra_vars("lambdafs_hopsfs_namenode_count=1")
     scaled = site.shell("ansible-playbook playbooks/scale.yml -e lambdafs_client_count=0", *one_namenode).succeeded()
@@ -79,16 +79,18 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
     (namenode,) = {host for host in scaled.changed if host.startswith("i-")}
     assert set(scaled.changed) == {"localhost", DRIVER, HOPSFS_DRIVER, namenode}
     assert identities(running(site)) == others | {namenode}
-    assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
+    listed = on_driver(site, "hdfs dfs -mkdir /of-hopsfs && hdfs dfs -ls /", HOPSFS_DRIVER)
+    assert ("/of-hopsfs" in listed, "/kept" in listed) == (True, False)
 
 
 @pytest.mark.parametrize(("reader", "writer"), [(DRIVER, HOPSFS_DRIVER), (HOPSFS_DRIVER, DRIVER)])
-def test_each_file_system_sees_what_the_other_has_deleted(site, reader, writer):
-    exists = "hdfs dfs -test -e /shared/below; echo $?"
-    on_driver(site, "hdfs dfs -mkdir -p /shared/below", writer)
-    assert on_driver(site, exists, reader) == "0\n"
-    on_driver(site, "hdfs dfs -rm -r /shared", writer)
-    assert on_driver(site, exists, reader) == "1\n"
+def test_each_file_system_keeps_a_path_that_the_other_deletes(site, reader, writer):
+    exists = "hdfs dfs -test -e /both/below; echo $?"
+    for driver in (reader, writer):
+        on_driver(site, "hdfs dfs -mkdir -p /both/below", driver)
+    on_driver(site, "hdfs dfs -rm -r /both", writer)
+    assert [on_driver(site, exists, driver) for driver in (reader, writer)] == ["0\n", "1\n"]
+    on_driver(site, "hdfs dfs -rm -r /both", reader)
 
 
 def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
@@ -96,7 +98,7 @@ def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_s
     assert site.play_until_task("playbooks/stop.yml", 1, 0, "-e", SHORT_DRAIN, task=before_the_vms)
     refused = site.play("playbooks/verify.yml").rejected("start.yml")
     site.shell(advice(refused, "")).succeeded()
-    assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
+    assert "/of-hopsfs" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
 
 
 def test_vms_of_an_older_template_are_named_and_replaced_on_request(site):
@@ -186,9 +188,8 @@ def test_a_teardown_names_those_results_and_a_users_table_and_deletes_nothing(si
     assert "lambdafs-results/experiments/cached" in result.text
 
 
-def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_again(site):
-    site.settings += (f"lambdafs_hopsfs_database={OWN_DATABASE}",)
-    site.play("site.yml", "--tags", "ndb,driver").succeeded()
+def test_hopsfs_keeps_another_database_without_its_setting_and_a_new_driver_never_formats_it_again(site):
+    site.play("site.yml", "--tags", "ndb,driver", "-e", f"lambdafs_hopsfs_database={OWN_DATABASE}").succeeded()
     inodes = f"SELECT COUNT(*) FROM {OWN_DATABASE}.hdfs_inodes"  # noqa: S608
     assert sql(site, inodes) == [[1]]
     on_driver(site, "hdfs dfs -mkdir /own", HOPSFS_DRIVER)

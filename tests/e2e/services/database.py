@@ -12,6 +12,9 @@ from tests.e2e.harness.site import Site
 
 MANAGER = "ndb-manager-node-0"
 DATABASE = "vanilla_hopsfs"
+HOPSFS_DATABASE = "hopsfs_metadata"
+SHARED_DATABASE = f"lambdafs_hopsfs_database={DATABASE}"
+"""The setting with which both file systems use one database, as they did by default up to release 0.10.0."""
 _CLIENT = """
 import json, sys, pymysql
 connection = pymysql.connect(unix_socket="/run/lambdafs-mysqld/mysqld.sock", user="root", autocommit=True)
