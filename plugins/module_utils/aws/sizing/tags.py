@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from ...settings.omissions import NODE_GROUPS, SIZING, sizing_setting
 from ...settings.rules import SCALING_GROUPS, TIERS
 from ...settings.upstream import SETTINGS
 
@@ -28,31 +29,14 @@ _SPOT = "lambdafs_spot"
 _DEPLOYMENTS = "lambdafs_namenode_deployments"
 _NAT_GATEWAY = "lambdafs_nat_gateway"
 _RELEASE_DEFAULTS = {"lambdafs_openwhisk_namespace": "openwhisk", "lambdafs_openwhisk_release": "owdev"}
-_NODE_GROUPS = ("eks_core", "eks_invoker")
 _VALUE = re.compile(r"[a-z0-9.-]+")
-_PERFORMANCE = ("root_volume_iops", "root_volume_throughput", "data_volume_iops", "data_volume_throughput")
-_SCALING_FIELDS = ("max_count", "instance_type", "root_volume_gib")
-_FIELDS = {
-    "deployment": ("size", "eks", *_PERFORMANCE, "single_zone", "nat_gateway"),
-    "metadata": ("namenode_deployments", "ndb_replicas", "openwhisk_namespace", "openwhisk_release"),
-    **dict.fromkeys(TIERS, ("count", "instance_type", "root_volume_gib", "data_volume_gib")),
-    **dict.fromkeys(SCALING_GROUPS, _SCALING_FIELDS),
-    # One value for all Auto Scaling groups. It shares a tag, because a security group has at most 50
-    "client": (*_SCALING_FIELDS, "spot"),
-    **dict.fromkeys(_NODE_GROUPS, ("count", "min_count", "max_count", "instance_type", "disk_gib")),
-}
 STAGES: Mapping[str, tuple[str, ...]] = {
     "compute": ("deployment", *TIERS),
     "scaling": SCALING_GROUPS,
-    "eks": _NODE_GROUPS,
+    "eks": NODE_GROUPS,
     "metadata": ("metadata",),
 }
 """The parts that each stage of a run checks and applies."""
-
-
-def _setting(part: str, field: str) -> str:
-    is_global = part in ("deployment", "metadata") or field == "spot"
-    return f"lambdafs_{field}" if is_global else f"lambdafs_{part}_{field}"
 
 
 def sizing_tags(tags: Mapping[str, str]) -> dict[str, str]:
@@ -68,7 +52,7 @@ def decode(tags: Mapping[str, str]) -> Sizing:
     """
     # It is stored only if it is true
     found: Sizing = {_SINGLE_ZONE: False} if f"{_PREFIX}deployment" in tags else {}
-    for part, fields in _FIELDS.items():
+    for part, fields in SIZING.items():
         for pair in tags.get(_PREFIX + part, "").split():
             field, _equals, value = pair.partition("=")
             if not _VALUE.fullmatch(value):
@@ -77,12 +61,12 @@ def decode(tags: Mapping[str, str]) -> Sizing:
                 )
             if field in fields:
                 typed = int(value) if value.isdecimal() else {"true": True, "false": False}.get(value, value)
-                found[_setting(part, field)] = typed
+                found[sizing_setting(part, field)] = typed
     return found
 
 
 def _encode(part: str, sizing: Sizing) -> str:
-    values = ((field, sizing.get(_setting(part, field))) for field in _FIELDS[part])
+    values = ((field, sizing.get(sizing_setting(part, field))) for field in SIZING[part])
     return " ".join(f"{field}={str(value).strip().lower()}" for field, value in values if value is not None)
 
 
@@ -110,10 +94,10 @@ def changed_tags(
     # These are stored only if they differ from their defaults
     sizing[_NAT_GATEWAY] = None if boolean(settings.get(_NAT_GATEWAY, True)) else False
     sizing |= {name: None for name, default in _RELEASE_DEFAULTS.items() if sizing.get(name) == default}
-    for group in _NODE_GROUPS:
+    for group in NODE_GROUPS:
         if int(settings[f"lambdafs_{group}_max_count"]) == int(settings[f"lambdafs_{group}_count"]):
             del sizing[f"lambdafs_{group}_max_count"]  # it follows the count
-    wanted = {part: _encode(part, sizing) for part in _FIELDS if part in STAGES[stage] or _PREFIX + part not in tags}
+    wanted = {part: _encode(part, sizing) for part in SIZING if part in STAGES[stage] or _PREFIX + part not in tags}
     # An interrupted run may have created some of the new deployments
     if stage == "compute" and int(settings[_DEPLOYMENTS]) > stored.get(_DEPLOYMENTS, int(settings[_DEPLOYMENTS])):
         wanted["metadata"] = _encode("metadata", stored | {_DEPLOYMENTS: settings[_DEPLOYMENTS]})
