@@ -186,7 +186,7 @@ lock: $(VENV) ## regenerate the lock files from requirements*.in
 settings: $(VENV) ## regenerate group_vars/all.yml and docs/reference.md from the argument specs
 	$(call heading,group_vars/all.yml)
 	@python tools/group_vars.py
-	@python -m tools.settings_reference
+	@PYTHONPATH=collections python -m tools.settings_reference
 
 .PHONY: prices
 prices: $(VENV) ## regenerate the collection's list of AWS prices (FAMILIES='r7i i4i' adds families of VMs)
