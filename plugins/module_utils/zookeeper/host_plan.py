@@ -144,12 +144,13 @@ def _files(host: Host, server: Mapping[str, Any], server_id: int) -> list[dict[s
 
 
 def _check_host(host: Host, plan: ServerPlan) -> None:
-    names = ("preinstalled_home", "heap_mb", "jvm_options", "stop_foreign_server")
-    given = {"missing_packages": plan["packages"], "log_dir": host["zookeeper_data_log_dir"]}
-    host.require(host_problems(plan["server"], {**given, **{name: host[f"zookeeper_{name}"] for name in names}}))
+    # First, because a forgotten directory looks like lost data to the other checks
     if plan["files"] or not plan["has_settings"]:
         wanted = [{"setting": name, "path": host[name], "markers": markers} for name, markers in _MARKERS.items()]
         if plan["server"]["method"] == "archive":
             wanted.append({"setting": "zookeeper_archive_dir", "path": host["zookeeper_archive_dir"], "kind": "parent"})
         user, group = host["zookeeper_user"], host["zookeeper_group"]
         host.inspect("lambdafs.cluster._directories_check", directories=wanted, user=user, group=group)
+    names = ("preinstalled_home", "heap_mb", "jvm_options", "stop_foreign_server")
+    given = {"missing_packages": plan["packages"], "log_dir": host["zookeeper_data_log_dir"]}
+    host.require(host_problems(plan["server"], {**given, **{name: host[f"zookeeper_{name}"] for name in names}}))
