@@ -8,7 +8,8 @@ DOCUMENTATION = r"""
 module: _directories_check
 short_description: Internal. Check the directories that the settings of a service name
 description:
-  - Fails if the service cannot reach a directory, or would take over one that others use. Changes nothing.
+  - Fails if the service cannot reach a directory, would take over one that others use, or would leave its data behind.
+  - Changes nothing.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
@@ -68,6 +69,7 @@ EXAMPLES = "\n# Internal\n"
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.vms.abandoned_data import abandoned_data_problems
 from ..module_utils.vms.directories import KINDS, Directory, Service, directory_problems
 
 
@@ -97,7 +99,7 @@ def main() -> None:
     values = module.params
     directories = [Directory(**one) for one in values["directories"]]
     service = Service.named(values["user"], values["group"], values["unit_file"])
-    if problems := list(directory_problems(directories, service, values["others"])):
+    if problems := [*abandoned_data_problems(directories), *directory_problems(directories, service, values["others"])]:
         module.fail_json(msg="\n".join(problems))
     module.exit_json(owned=[one.path for one in directories if one.kind == "owned"])
 
