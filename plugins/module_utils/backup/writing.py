@@ -65,7 +65,6 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         "part_bytes": {str(part["node_id"]): part["bytes"] for part in parts},
         "part_contents": {str(part["node_id"]): part["contents"] for part in parts},
     }
-    described["file_systems"] = ndb.get("file_systems", {})
     manifest = {
         "format": FORMAT,
         "cluster": cluster,
@@ -78,6 +77,8 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         "ndb_cluster": described | {key: ndb[key] for key in _NDB_KEYS} if ndb else {},
         "sizes": own | {path: file["size"] for path, file in pieces.items()},
     }
+    if "file_systems" in ndb:
+        manifest["ndb_cluster"]["file_systems"] = ndb["file_systems"]
     (store.work / MANIFEST).write_text(json.dumps(manifest, indent=2) + "\n", encoding="ascii")
     (store.work / SUMS).write_text(format_sums(sums | {MANIFEST: sha256_of(store.work / MANIFEST)}), encoding="utf-8")
     texts = [(store.work / file).read_bytes() for file in (SUMS, MANIFEST)]
