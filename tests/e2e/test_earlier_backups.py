@@ -26,17 +26,6 @@ def site(deployed) -> Site:
     return site
 
 
-def test_a_backup_of_a_shared_database_restores_once_hopsfs_uses_that_database(site: Site, tmp_path: Path) -> None:
-    directory = ("-e", f"backup_location={tmp_path}/backups")
-    sql(site, f"DROP DATABASE {HOPSFS_DATABASE}")
-    releases.checked_out(site, "53cfbba", tmp_path / "released").play(BACKUP, *directory).succeeded()
-    insert(site, "later", 7)
-    refused = site.play(RESTORE, *QUICK, *directory).rejected(SHARED_DATABASE)
-    site.shell(advice(refused, RESTORE)).succeeded()
-    site.play(RESTORE, *QUICK, *directory).succeeded()
-    assert rows(site) == ROWS
-
-
 @pytest.mark.parametrize("commit", ["991f2bb", "53cfbba", "c6f01049"])
 def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
     released = releases.checked_out(site, commit, tmp_path / "released")
@@ -50,4 +39,15 @@ def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit:
     assert rows(site) == ROWS
     insert(site, "third", 7)
     in_s3(site, commit, RESTORE, *QUICK).succeeded()
+    assert rows(site) == ROWS
+
+
+def test_a_backup_of_a_shared_database_restores_once_hopsfs_uses_that_database(site: Site, tmp_path: Path) -> None:
+    directory = ("-e", f"backup_location={tmp_path}/backups")
+    sql(site, f"DROP DATABASE {HOPSFS_DATABASE}")
+    releases.checked_out(site, "53cfbba", tmp_path / "released").play(BACKUP, *directory).succeeded()
+    insert(site, "later", 7)
+    refused = site.play(RESTORE, *QUICK, *directory).rejected(SHARED_DATABASE)
+    site.shell(advice(refused, RESTORE)).succeeded()
+    site.play(RESTORE, *QUICK, *directory).succeeded()
     assert rows(site) == ROWS
