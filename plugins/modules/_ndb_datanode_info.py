@@ -28,12 +28,16 @@ options:
   device:
     description:
       - Block device of the data volume.
-      - V(auto) selects the disk whose file system has the label O(label), or otherwise the only blank disk. It does not
-        select a blank EC2 instance store, which is erased when the VM stops, and selects no disk if the node already
-        has its data on another volume.
+      - V(auto) selects the disk whose file system has the label O(label), or otherwise the data volume among
+        O(attachments) if it is blank. It selects no disk if the node already has its data on another volume.
       - Empty if the VM has no data volume.
     type: str
     default: auto
+  attachments:
+    description: The block device mappings of the EC2 instance.
+    type: list
+    elements: dict
+    default: []
   label:
     description: Label of the data volume's file system.
     type: str

@@ -83,6 +83,11 @@ options:
         description: Block device of the data volume, V(auto), or empty for none.
         type: str
         default: auto
+      attachments:
+        description: The block device mappings of the EC2 instance.
+        type: list
+        elements: dict
+        default: []
       label:
         description: Label of the data volume's file system.
         type: str

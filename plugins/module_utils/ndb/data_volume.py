@@ -1,19 +1,27 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Selects the data volume of a data node. A blank instance store is used only if it is named explicitly."""
+"""Selects the data volume of a data node.
+
+A disk without a signature may have data, as with plain dm-crypt, and a new encrypted EBS volume does not read as zeros.
+So only two disks are formatted: the one that the user names, and the data volume of an EC2 instance.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from ..common.mounts import FSTAB, MOUNTS, mount_entry
+from ..common.tiers import DATA_DEVICE
 from ..vms.blank_disks import content, require_blank
+from ..vms.file_system_growth import GrowthError, disk_of
 
-LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,MOUNTPOINT,SIZE")
+_COLUMNS = "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,SERIAL,MOUNTPOINT,SIZE"
+LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", _COLUMNS)
 FINDMNT = ("findmnt", "--noheadings", "--nofsroot", "--output", "SOURCE", "--target")
 # EC2 gives its NVMe disks two models: this one, and "Amazon Elastic Block Store"
 INSTANCE_STORE_MODEL = "Amazon EC2 NVMe Instance Storage"
@@ -40,12 +48,14 @@ def mapped_instance_stores(text: str) -> list[str]:
 class Disks:
     """The disks of a VM that may be the data volume.
 
-    `labelled` were formatted by an earlier run, `blank` are empty, and `temporary` are the instance stores.
+    `labelled` were formatted by an earlier run, `blank` have no signature, `temporary` are the instance stores, and
+    `attached` is the EBS volume that EC2 lists as the instance's data volume.
     """
 
     labelled: tuple[str, ...] = ()
     blank: tuple[str, ...] = ()
     temporary: tuple[str, ...] = ()
+    attached: str = ""
 
     def choose(self) -> str | None:
         """The data volume, or None if there is none.
@@ -54,28 +64,42 @@ class Disks:
             ValueError: there are several candidates, or only instance stores.
         """
         lasting = [disk for disk in self.blank if disk not in self.temporary]
-        candidates = self.labelled or lasting
+        candidates = self.labelled or [disk for disk in lasting if disk == self.attached]
         if len(candidates) > 1:
             raise ValueError(
                 f"{', '.join(candidates)} could each be the data volume, expected one: set ndb_datanode_data_device"
             )
-        if self.blank and not candidates:
+        if self.blank and not lasting and not candidates:
             raise ValueError(
                 f"{', '.join(self.blank)}: found no blank disk other than instance store, which is erased when the VM "
-                "stops, expected an EBS volume for NDB's data: attach one (new VMs get one from "
+                f"stops, expected an EBS volume for NDB's data: attach one as {DATA_DEVICE} (new VMs get one from "
                 "lambdafs_ndb_datanode_data_volume_gib), or set ndb_datanode_data_device to '' for the root volume, "
                 "or to the instance store"
             )
         return candidates[0] if candidates else None
 
 
-def find_disks(devices: Sequence[Mapping[str, Any]], label: str, mapped: Collection[str] = ()) -> Disks:
+def _attached(disks: Sequence[Mapping[str, Any]], attachments: Sequence[Mapping[str, Any]]) -> str:
+    for one in attachments:
+        if one["device_name"] == DATA_DEVICE:
+            with suppress(GrowthError):  # a container, or an inventory that is outdated
+                return str(disk_of({"id": one["ebs"]["volume_id"], "device": DATA_DEVICE}, disks)["path"])
+    return ""
+
+
+def find_disks(
+    devices: Sequence[Mapping[str, Any]],
+    label: str,
+    mapped: Collection[str] = (),
+    attachments: Sequence[Mapping[str, Any]] = (),
+) -> Disks:
     """The disks that may be the data volume.
 
     Args:
         devices: what `LSBLK` lists, as a tree.
         label: the file system label that an earlier run set.
         mapped: paths of instance stores that have no model.
+        attachments: the block device mappings of the EC2 instance.
     """
     disks = [device for device in devices if device["type"] == "disk" and Path(device["path"]).is_block_device()]
     return Disks(
@@ -86,6 +110,7 @@ def find_disks(devices: Sequence[Mapping[str, Any]], label: str, mapped: Collect
             for disk in disks
             if (disk.get("model") or "").strip() == INSTANCE_STORE_MODEL or disk["path"] in mapped
         ),
+        attached=_attached(disks, attachments),
     )
 
 
@@ -139,7 +164,12 @@ def check_named(device: str, devices: Sequence[Mapping[str, Any]], label: str) -
 
 
 def data_volume(
-    device: str, run: Callable[[Sequence[str]], str], instance_data: str, label: str, has_data: bool
+    device: str,
+    run: Callable[[Sequence[str]], str],
+    instance_data: str,
+    label: str,
+    has_data: bool,
+    attachments: Sequence[Mapping[str, Any]] = (),
 ) -> tuple[str, str]:
     """The data volume, and a warning if there is one.
 
@@ -149,6 +179,7 @@ def data_volume(
         instance_data: cloud-init's instance data.
         label: the file system label that an earlier run set.
         has_data: whether the data node has data where the volume would be mounted.
+        attachments: the block device mappings of the EC2 instance; empty for any other host.
 
     Raises:
         ValueError: the device cannot be determined, or the named one cannot be used.
@@ -166,10 +197,15 @@ def data_volume(
             )
         require_blank(device, run)
         return device, ""
-    disks = find_disks(devices, label, mapped_instance_stores(instance_data))
+    disks = find_disks(devices, label, mapped_instance_stores(instance_data), attachments)
     if has_data and not disks.labelled:
         return "", ""
     chosen = disks.choose() or ""
+    if disks.blank and not chosen:
+        return "", (
+            f"NDB's data goes to the file system of ndb_common_datanode_data_dir, not to {', '.join(disks.blank)}: a "
+            "disk without a signature may have data, and is formatted only if ndb_datanode_data_device names it"
+        )
     if chosen in disks.blank:
         require_blank(chosen, run)
     if chosen not in disks.temporary:

@@ -21,6 +21,7 @@ OPTIONS: dict[str, dict[str, Any]] = {
     "data_dir": {"type": "path", "required": True},
     "known_file": {"type": "path", "required": True},
     "device": {"type": "str", "default": "auto"},
+    "attachments": {"type": "list", "elements": "dict", "default": []},
     "label": {"type": "str", "default": "ndb-data"},
 }
 
@@ -39,7 +40,7 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
         return output
 
     has_data = has_file_system(data_dir, values["node_id"])
-    device, warning = data_volume(values["device"], run, instance_data, values["label"], has_data)
+    device, warning = data_volume(values["device"], run, instance_data, values["label"], has_data, values["attachments"])
     if warning:
         module.warn(warning)
     return {

@@ -12,6 +12,7 @@ from dataclasses import asdict
 from typing import Any
 
 from ..common.steps import hosts_by_step
+from ..common.tiers import DATA_DEVICE
 from ..software.planning import Host, pending_files, public_file
 from . import common_plan as common
 from .datanode_state import lost_groups
@@ -42,7 +43,8 @@ def host_state(host: Host, device: str = "") -> DataNodeState:
     nodes, directory = common.cluster_nodes(host), host["ndb_common_datanode_data_dir"]
     node_id = common.own_node(host, nodes, DATANODE)["id"]
     disk = {"node_id": node_id, "data_dir": directory, "known_file": host["ndb_datanode_known_file"], "label": _LABEL}
-    units, disk = {UNIT: host.paths("unit")}, {**disk, "device": device}
+    attachments = host.hostvars[host.name].get("ec2_block_device_mappings") or []
+    units, disk = {UNIT: host.paths("unit")}, {**disk, "device": device, "attachments": attachments}
     plan = common.common_plan(host, nodes, ["ndbmtd"], units=units, files=host.paths(), data_node=disk)
     return {**plan, "id": node_id, "service": plan["server"]["units"][UNIT]}
 
@@ -67,7 +69,7 @@ def _problems(host: Host, server: Mapping[str, Any]) -> Iterator[str]:
         yield (
             f"found no disk with the label {_LABEL}, expected the data volume that /etc/fstab mounts at "
             f"{host['ndb_common_datanode_data_dir']}: attach it again, or attach a blank one to copy the data from the "
-            "node's peer"
+            f"node's peer: on AWS as {DATA_DEVICE}, elsewhere with its name in ndb_datanode_data_device"
         )
     if (seconds := host["ndb_datanode_stop_timeout"]) <= 30:
         yield f"ndb_datanode_stop_timeout is {seconds} s, expected more than 30: a stop may include a checkpoint"

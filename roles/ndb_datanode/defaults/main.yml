@@ -1,5 +1,5 @@
 ---
-# The data volume: an empty disk, or the one that an earlier run has formatted
+# The data volume: the one that an earlier run has formatted, or on AWS the instance's own
 ndb_datanode_data_device: auto
 ndb_datanode_filesystem: xfs
 

@@ -14,9 +14,9 @@ argument_specs:
         default: auto
         description:
           - Block device of the data volume, such as V(/dev/nvme1n1). It is mounted at C(ndb_common_datanode_data_dir).
-          - V(auto) selects the disk that an earlier run has formatted, or else the only empty disk. It never selects an EC2
-            instance store, which is erased when the instance stops. If there is no such disk, or the node already has data on
-            the root volume, the root volume is used.
+          - V(auto) selects the disk that an earlier run has formatted, or else the blank EBS volume that the collection's
+            AWS inventory lists as C(/dev/sdf). Any other disk is formatted only if this setting names it. If there is no such
+            disk, or the node already has data on the root volume, the root volume is used.
           - An empty string always selects the root volume.
       ndb_datanode_filesystem:
         type: str

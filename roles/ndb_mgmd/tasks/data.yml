@@ -6,6 +6,7 @@
     data_dir: "{{ ndb_common_datanode_data_dir }}"
     known_file: /nonexistent
     device: "{{ hostvars[item.name].ndb_datanode_data_device | default('') | lambdafs.cluster._or_empty }}"
+    attachments: "{{ hostvars[item.name].ec2_block_device_mappings | default([]) }}"
   register: __ndb_mgmd_data
   delegate_to: "{{ item.name }}"
   loop: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"

@@ -38,6 +38,10 @@ ROOT = disk(
 # Of a type without NVMe, such as r3
 XEN_ROOT = disk("/dev/xvda", pttype="gpt", children=[partition("/dev/xvda1", fstype="ext4", label="cloudimg-rootfs")])
 MAPPING = {"ami": "/dev/sda1", "ephemeral0": "sdb", "ephemeral1": "sdc", "root": "/dev/sda1"}
+ATTACHMENTS = [
+    {"device_name": name, "ebs": {"volume_id": volume_id}}
+    for name, volume_id in {"/dev/sda1": "vol-0root", "/dev/sdf": "vol-0data", "/dev/sdg": "vol-0other"}.items()
+]
 INSTANCE_DATA = json.dumps({"ds": {"meta_data": {"block-device-mapping": MAPPING}}, "v1": {"cloud_name": "aws"}})
 
 
@@ -47,23 +51,29 @@ def _disks(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def choose(
-    *devices: dict[str, Any], device: str = "auto", has_data: bool = False, signatures: str = ""
+    *devices: dict[str, Any], device: str = "auto", has_data: bool = False, signatures: str = "", on_ec2: bool = True
 ) -> tuple[str, str]:
     answers = {"lsblk": json.dumps({"blockdevices": devices}), "wipefs": signatures}
-    return volume.data_volume(device, lambda command: answers[command[0]], INSTANCE_DATA, LABEL, has_data)
+    instance_data, attachments = (INSTANCE_DATA, ATTACHMENTS) if on_ec2 else ("", [])
+    return volume.data_volume(device, lambda command: answers[command[0]], instance_data, LABEL, has_data, attachments)
+
+
+def ours(path: str) -> dict[str, Any]:
+    return disk(path, EBS, serial="vol0data")
 
 
 @pytest.mark.parametrize(
     ("devices", "chosen"),
     [
         pytest.param([ROOT], "", id="r5 without a data volume"),
-        pytest.param([ROOT, disk("/dev/nvme1n1", EBS)], "/dev/nvme1n1", id="r5"),
-        pytest.param([ROOT, disk("/dev/nvme1n1", STORE), disk("/dev/nvme2n1", EBS)], "/dev/nvme2n1", id="r5d"),
+        pytest.param([ROOT, ours("/dev/nvme1n1")], "/dev/nvme1n1", id="r5"),
+        pytest.param([ROOT, disk("/dev/nvme1n1", STORE), ours("/dev/nvme2n1")], "/dev/nvme2n1", id="r5d"),
         pytest.param(
-            [disk("/dev/nvme0n1", f"{STORE}  "), disk("/dev/nvme1n1", EBS, pttype="gpt"), disk("/dev/nvme2n1", EBS)],
+            [disk("/dev/nvme0n1", f"{STORE}  "), disk("/dev/nvme1n1", EBS, pttype="gpt"), ours("/dev/nvme2n1")],
             "/dev/nvme2n1",
             id="instance store first",
         ),
+        pytest.param([ROOT, disk("/dev/nvme1n1", EBS), ours("/dev/nvme2n1")], "/dev/nvme2n1", id="a further volume"),
         pytest.param([XEN_ROOT, disk("/dev/xvdb"), disk("/dev/xvdf")], "/dev/xvdf", id="r3"),
         pytest.param(
             [ROOT, disk("/dev/nvme1n1", EBS), disk("/dev/nvme2n1", EBS, fstype="xfs", label=LABEL)],
@@ -92,19 +102,34 @@ def test_an_instance_store_that_has_the_data_is_kept_with_a_warning() -> None:
     assert "/dev/nvme1n1, which has NDB's data, is an instance store" in warning
 
 
-def test_two_disks_without_content_are_an_error() -> None:
+@pytest.mark.parametrize(
+    ("unsigned", "on_ec2"),
+    [(disk("/dev/sdb"), False), (disk("/dev/sdf"), False), (disk("/dev/nvme1n1", EBS, serial="vol0other"), True)],
+)
+def test_a_disk_without_a_signature_is_selected_only_by_name(unsigned: dict[str, Any], on_ec2: bool) -> None:
+    chosen, warning = choose(ROOT, unsigned, on_ec2=on_ec2)
+    assert chosen == ""
+    assert unsigned["path"] in warning and "ndb_datanode_data_device" in warning
+    assert choose(ROOT, unsigned, device=unsigned["path"], on_ec2=on_ec2) == (unsigned["path"], "")
+
+
+def test_a_volume_that_an_earlier_run_has_formatted_needs_no_name() -> None:
+    assert choose(ROOT, disk("/dev/sdb", fstype="xfs", label=LABEL), on_ec2=False) == ("/dev/sdb", "")
+
+
+def test_two_disks_with_the_label_are_an_error() -> None:
     with pytest.raises(ValueError, match="/dev/nvme1n1, /dev/nvme2n1 could each be the data volume, expected one"):
-        choose(ROOT, disk("/dev/nvme1n1", EBS), disk("/dev/nvme2n1", EBS))
+        choose(ROOT, disk("/dev/nvme1n1", EBS, label=LABEL), disk("/dev/nvme2n1", EBS, label=LABEL))
 
 
 @pytest.mark.parametrize("device", ["auto", "/dev/nvme1n1"])
 def test_a_file_system_unknown_to_udev_is_found_on_the_disk(device: str) -> None:
     with pytest.raises(ValueError, match="/dev/nvme1n1 contains gpt, PMBR, which udev has not detected"):
-        choose(ROOT, disk("/dev/nvme1n1", EBS), device=device, signatures="gpt\nPMBR\n")
+        choose(ROOT, ours("/dev/nvme1n1"), device=device, signatures="gpt\nPMBR\n")
 
 
 def test_a_new_disk_never_hides_data_that_is_on_another_volume() -> None:
-    new = disk("/dev/nvme1n1", EBS)
+    new = ours("/dev/nvme1n1")
     assert choose(ROOT, new, has_data=True) == ("", "")
     with pytest.raises(ValueError, match="which mounting this one would hide"):
         choose(ROOT, new, device="/dev/nvme1n1", has_data=True)
