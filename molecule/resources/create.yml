@@ -36,7 +36,7 @@
         command: /sbin/init
         systemd: always
         volume: ["{{ molecule_ephemeral_directory }}/journals:/var/log/journal"]
-        cap_add: [SYS_PTRACE] # root of a VM has it, and needrestart needs it
+        cap_add: [NET_ADMIN, SYS_PTRACE] # root of a VM has them, and ss --kill and needrestart need them
         network: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
         ip: "{{ item.ip }}"
         # In podman's common cgroup, all containers share the CPU weight of a single process

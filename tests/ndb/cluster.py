@@ -14,6 +14,7 @@ from __future__ import annotations
 import os
 import socket
 import subprocess
+import threading
 from collections.abc import Sequence
 from pathlib import Path
 from types import TracebackType
@@ -192,6 +193,18 @@ class NdbCluster:
                 cwd=self.node_directory(node_id),
                 start_new_session=True,
             )
+
+    def process(self, node_id: int) -> subprocess.Popen[bytes]:
+        """The process of a node that was launched."""
+        return self._running[node_id]
+
+    def is_running(self, node_id: int) -> bool:
+        """Whether a node was launched and has not exited."""
+        return node_id in self._running and self._running[node_id].poll() is None
+
+    def reap(self, node_id: int) -> None:
+        """Collect a node's process as soon as it exits, as systemd does."""
+        threading.Thread(target=self._running[node_id].wait, daemon=True).start()
 
     def kill(self, node_id: int) -> None:
         """Kill a node's process with SIGKILL and wait for it to exit."""

@@ -3,8 +3,11 @@ __ndb_datanode_files:
   needrestart: "{{ __lambdafs_needrestart }}"
   data_dir: {state: directory, path: "{{ ndb_common_datanode_data_dir }}", mode: "0750"}
   client: "{{ _ndb_common_client_file }}"
+  connections: {copy: ndb_connections.py, path: /usr/local/lib/lambdafs/ndb_connections.py}
   stop_script: {copy: ndb_stop_node.py, path: /usr/local/lib/lambdafs/ndb_stop_node.py}
   unit: {template: ndb-datanode.service.j2, path: /etc/systemd/system/ndb-datanode.service}
+__ndb_datanode_port: >-
+  {{ hostvars[ndb_common_mgmd_hosts | first].ndb_mgmd_datanode_port | default(ndb_mgmd_datanode_port) | default(2202) }}
 
 # The plan for all data nodes of the play, given the latest status of the cluster
 __ndb_datanode_tier: >-

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Iterator, Sequence
 from time import time
@@ -20,6 +21,7 @@ MANAGER = ndb_management.Address("10.0.6.227")
 def stopper(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     """The script, which on a VM imports its library from its own directory."""
     monkeypatch.setitem(sys.modules, "ndb_management", ndb_management)
+    load_program("roles/ndb_datanode/files/ndb_connections.py")
     return load_program("roles/ndb_datanode/files/ndb_stop_node.py")
 
 
@@ -54,7 +56,8 @@ def stop(
     monkeypatch.setattr(stopper, "own_node", own_node)
     monkeypatch.setattr(stopper, "ask", ask)
     monkeypatch.setattr(stopper, "monotonic", lambda: next(clock))
-    return stopper.stop(process, [MANAGER], 3, 15, 300), process.asked
+    monkeypatch.setattr(stopper, "leave", lambda *_arguments: "left")
+    return stopper.stop(process, stopper.Connections(os.getpid(), "", [], 0), [MANAGER], 3, 15, 300), process.asked
 
 
 def test_a_node_without_contact_is_queried_again(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -64,12 +67,12 @@ def test_a_node_without_contact_is_queried_again(stopper: ModuleType, monkeypatc
 
 def test_waiting_for_a_node_without_contact_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = stop(stopper, monkeypatch, ["no_contact", "no_contact"], [0, 0, 1, 1, 16, 16, 16])
-    assert found == ("no management server has contact with node 3 within 15 s; the node writes no checkpoints", 0)
+    assert found == ("no management server has contact with node 3 within 15 s; left", 0)
 
 
 def test_waiting_for_a_management_server_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = stop(stopper, monkeypatch, [""], [0, 0, 16, 16, 16])
-    assert found == ("no management server answers within 15 s; the node writes no checkpoints", 0)
+    assert found == ("no management server answers within 15 s; left", 0)
 
 
 @pytest.mark.parametrize(("seconds", "unread", "outcome"), [(60, 1, "are durable"), (0, 9, "have not completed")])

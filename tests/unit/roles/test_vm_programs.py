@@ -29,7 +29,7 @@ RUN_BY = {
     "zookeeper/files/zookeeper_exporter.py": "roles/test_vm_programs.py",
 }
 """The test module that runs each script in a process of its own."""
-LIBRARIES = {"benchmark/files/benchmark_namenodes.py"}
+LIBRARIES = {"benchmark/files/benchmark_namenodes.py", "ndb_datanode/files/ndb_connections.py"}
 
 
 def test_every_script_of_a_role_has_a_test_that_runs_it():
@@ -57,7 +57,7 @@ def command_of(tmp_path):
         roles = on_server(role, **given)
         roles.variables["hostvars"]["mgm-0"]["private_ip_address"] = "127.0.0.1"
         text = content_of(roles.plan(role), f"{unit}.service")
-        (line,) = re.findall(r"^Exec\w+=/usr/bin/python3 /usr/local/lib/lambdafs/(.*)", text, re.MULTILINE)
+        (line,) = re.findall(r"^ExecSt(?:art|op)=\+?/usr/bin/python3 (?:-B )?/usr/local/lib/lambdafs/(.*)", text, re.MULTILINE)
         script, *arguments = shlex.split(line)
         return [sys.executable, "-S", "-E", str(tmp_path / script), *arguments]  # only the standard library
 
