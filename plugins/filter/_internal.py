@@ -124,6 +124,7 @@ from ..module_utils.settings.endpoint_ranges import endpoint_ranges
 from ..module_utils.settings.outputs import kubeconfig_problems, output_problems, own_state_files
 from ..module_utils.settings.paths import local_path, local_source
 from ..module_utils.settings.text import as_dict, as_list
+from ..module_utils.software.archive_names import archive_name
 from ..module_utils.software.builds import build_report, client_problems
 from ..module_utils.state.databases import default_databases
 from ..module_utils.state.records import recorded_tags
@@ -168,6 +169,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     address_in,
     alternative_names,
     apparmor_rules,
+    archive_name,
     as_dict,
     as_list,
     aws_auth_data,

@@ -56,6 +56,7 @@ def plan(
         "notice": "\n".join(advisor.notice(run, one, actions[one.stage]) for one in found),
         "needs_second_check": starts_namenodes(run) and (not evidence.serving or Action.REPAIR in actions.values()),
         "finished_by_site": {stage.operation: parts for stage, parts in FINISHED_BY_SITE.items() if stage in finished},
+        "upgrading": sorted(read_record(evidence.tags, "upgrade").parts) if installs_servers(run) else [],
         "rotating": sorted(read_record(evidence.tags, "rotation").parts),
         "stale_caches": sorted(read_record(evidence.tags, "reformat").parts),
         "experiment": dict(read_record(evidence.tags, "experiment").note),

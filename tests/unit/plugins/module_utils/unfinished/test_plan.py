@@ -189,6 +189,11 @@ def test_an_upgrade_does_not_go_back_by_default(run):
     assert planned(run, evidence("upgrade"), ndb_common_archive="/fixed.tgz")["refusal"] == ""
 
 
+@pytest.mark.parametrize(("run", "parts"), [("site", ["ndb"]), ("upgrade", ["ndb"]), ("restore", [])])
+def test_only_a_run_that_installs_servers_continues_an_upgrade(run, parts):
+    assert planned(run, evidence("upgrade"))["upgrading"] == parts
+
+
 def test_a_hidden_setting_is_reported_but_not_given():
     tags = tags_to_start({}, "upgrade", ["ndb"], {"ndb_common_archive": "x" * 257})
     problem = planned("site", evidence(tags=tags))["refusal"]
