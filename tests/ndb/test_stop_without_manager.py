@@ -31,7 +31,10 @@ class Units:
         names = {f"data-{index}": node for index, node in enumerate(cluster.data_node_ids)}
         self.texts = {}
         for name, node in names.items():
-            settings = {"ndb_common_mgmd_port": cluster.port, "ndb_mgmd_datanode_port": cluster.parameters["ServerPort"]}
+            settings = {
+                "ndb_common_mgmd_port": cluster.port,
+                "ndb_mgmd_datanode_port": cluster.parameters["ServerPort"],
+            }
             roles = on_server("ndb_datanode", name, {"ndb_mgmd": ["mgm-0"], "ndb_datanode": list(names)}, **settings)
             for host, variables in roles.variables["hostvars"].items():
                 variables["private_ip_address"] = host_of(names[host]) if host in names else HOST

@@ -27,6 +27,39 @@
     - name: Check that nothing was lost
       ansible.builtin.include_tasks: tasks/check_no_data_loss.yml
 
+- name: Stop the management server before a data node
+  hosts: ndb_mgmd
+  gather_facts: false
+  tasks:
+    - name: Stop the server
+      ansible.builtin.systemd_service:
+        name: ndb-mgmd.service
+        state: stopped
+
+    - name: Restart one data node, which its peer cannot outlive without an arbitrator
+      ansible.builtin.systemd_service:
+        name: ndb-datanode.service
+        state: restarted
+      delegate_to: "{{ groups['ndb_datanode'] | first }}"
+
+    - name: Start the server
+      ansible.builtin.systemd_service:
+        name: ndb-mgmd.service
+        state: started
+
+- name: Every row that was acknowledged without a management server exists
+  hosts: ndb_sql
+  gather_facts: false
+  tasks:
+    - name: Wait until the data nodes are started
+      lambdafs.cluster.ndb_cluster_info:
+        connectstring: "{{ ndb_cluster }}"
+        wait_for: started
+        timeout: 1200
+
+    - name: Check that nothing was lost
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml
+
 - name: Stop data nodes and SQL nodes at the same time
   hosts: ndb_datanode:ndb_sql
   gather_facts: false

@@ -56,7 +56,7 @@ def _sockets(pid: int) -> tuple[list[Socket], list[Socket]]:
     with suppress(FileNotFoundError, ProcessLookupError):
         for descriptor in (process / "fd").iterdir():
             with suppress(FileNotFoundError):  # closed meanwhile
-                links.add(os.readlink(descriptor))  # noqa: PTH115 # Python 3.8 has no Path.readlink
+                links.add(os.readlink(descriptor))  # Python 3.8 has no Path.readlink
         for name in ("tcp", "tcp6"):
             found += parse_sockets((process / "net" / name).read_text(encoding="ascii"))
     return [one for one in found if one.link in links], [one for one in found if one.link not in links]

@@ -109,7 +109,9 @@ def end_all_writes(process: Process, connections: Connections, seconds: float) -
         connections.probe_peers()
 
 
-def watch(process: Process, connections: Connections, addresses: Sequence[Address], node_id: int, seconds: float) -> str:
+def watch(
+    process: Process, connections: Connections, addresses: Sequence[Address], node_id: int, seconds: float
+) -> str:
     """End the node without a loss when peers leave that it cannot outlive. systemd then starts it again."""
     while not process.ends_within(_WATCH_SECONDS):
         if connections.has_manager(addresses):

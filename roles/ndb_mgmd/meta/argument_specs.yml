@@ -44,7 +44,9 @@ argument_specs:
       ndb_mgmd_datanode_port:
         type: int
         default: 2202
-        description: The data nodes' C(ServerPort); 0 lets NDB choose a free port.
+        description:
+          - The data nodes' C(ServerPort). 0 lets NDB choose a free port, but then a data node that stops without a management
+            server cannot have its peers end their writes.
       ndb_mgmd_datanode_memory_mb:
         type: int
         default: 0
