@@ -112,6 +112,9 @@ EXAMPLES = "\n# Internal\n"
 #   plugin_dir: Directory of the SQL node's plugins.
 #   paths: Current or future path of each binary.
 #   missing: Binaries that are not installed.
+#   unit_binaries: The path of each binary in its installed unit, if there is one.
+#   replaced: The binaries whose unit has them from another installation than the selected one.
+#   preinstalled_version: The version of the binaries in the VM's image. Empty for other methods.
 #   conflicts: The packages, binaries or unit of another MySQL or MariaDB that prevent the installation of `missing`.
 #     Such a `mysqld` does not count as installed.
 #   missing_libraries: Shared libraries that the binaries need and that are not installed.

@@ -216,6 +216,9 @@ def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: 
     zookeeper, ndb = releases.zookeeper(tmp_path), releases.ndb(tmp_path, present)
     wanted = {vm: ndb.home if "ndb" in units else zookeeper.home for vm, units in UNITS.items()}
     given = extra_vars(*zookeeper.settings, *ndb.settings)
+    before = processes(site)
+    site.play("site.yml", *given).rejected(ndb.home, "upgrade.yml")
+    assert processes(site) == before
     # Each time the second server of a tier is about to change
     assert site.play_until_task(UPGRADE, 2, 0, *given, task=Task("Restart the selected ZooKeeper server"))
     assert len(set(homes(site).values())) > 2

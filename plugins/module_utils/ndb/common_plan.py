@@ -11,7 +11,9 @@ from ..software.archive_names import decompressors
 from ..software.planning import Archive, Host, PlanError
 from . import nodes as ndb_nodes
 from .package_plan import package_plan
+from .packages import SERVER_PACKAGES
 from .role_checks import install_problems, is_valid_key, method_problems
+from .version_change import started_versions
 
 _KEYRING = "/etc/apt/keyrings/mysql.asc"
 _UNITS = ("ndb-mgmd.service", "ndb-datanode.service", "ndb-sql.service")
@@ -93,10 +95,12 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
     host.require(problems)
     uses_packages = server["method"] == "package"
     cluster = [_installed_version(host, node["name"]) for node in nodes if uses_packages and node["name"] != host.name]
+    if uses_packages and SERVER_PACKAGES.keys() & server["missing"] and not any([server["package_version"], *cluster]):
+        cluster = started_versions(host, nodes)  # --limit may exclude every other host
     apt = package_plan(server, version, cluster, host.inputs["upgrading"])
     has_valid_key = is_valid_key(server["apt_key"], host["ndb_common_apt_key_fingerprint"])
     has_expired_key = bool(server["apt_key"]) and not has_valid_key
-    is_pinned = apt["version"] in ("", server["held_version"])
+    is_pinned = apt["held_version"] in ("", server["held_version"])
     binary_problems = [*server["unfit"], *(f"{library} is missing" for library in server["missing_libraries"])]
     lacks_client = "mysqld" in programs and not server["pymysql"]
     unpacks = server["method"] == "archive" and server["missing"] and server["apt"]

@@ -40,7 +40,9 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
         return output
 
     has_data = has_file_system(data_dir, values["node_id"])
-    device, warning = data_volume(values["device"], run, instance_data, values["label"], has_data, values["attachments"])
+    device, warning = data_volume(
+        values["device"], run, instance_data, values["label"], has_data, values["attachments"]
+    )
     if warning:
         module.warn(warning)
     return {

@@ -19,6 +19,7 @@ from .datanode_state import lost_groups
 from .foreign_servers import foreign_server_problem
 from .management import Address, parse_connectstring
 from .nodes import DATANODE, MGMD, of_kind
+from .version_change import version_problems
 
 UNIT = "ndb-datanode.service"
 _LABEL = "ndb-data"
@@ -54,7 +55,7 @@ def host_plan(host: Host) -> DataNodePlan:
     host.require(host.variables.problems())
     plan = host_state(host, host["ndb_datanode_data_device"])
     server, node_id, directory = plan["server"], plan["id"], host["ndb_common_datanode_data_dir"]
-    host.require(_problems(host, server))
+    host.require(_problems(host, server), version_problems(host, plan, "ndbmtd", server["data_node"]["has_data"]))
     files = pending_files(host.rendered(plan["owner"], plan=plan, node_id=node_id), server)
     if host.checks and files:
         wanted = {"setting": "ndb_common_datanode_data_dir", "path": directory, "markers": ["ndb_[0-9]*"]}

@@ -13,6 +13,7 @@ from ..software.planning import Host, pending_files
 from . import common_plan as common
 from .foreign_servers import foreign_server_problem
 from .nodes import MGMD
+from .version_change import version_problems
 
 UNIT = "ndb-mgmd.service"
 SHUTDOWN_UNIT = "ndb-mgmd-shutdown.service"
@@ -45,7 +46,7 @@ def host_plan(host: Host) -> ManagerPlan:
         files=host.paths(),
     )
     server, address, config = plan["server"], f"{own['host']}:{port}", host.inputs["config_ini"]
-    host.require([foreign_server_problem(server["processes"], UNIT, port)])
+    host.require([foreign_server_problem(server["processes"], UNIT, port)], version_problems(host, plan, "ndb_mgmd"))
     wanted = host.rendered(plan["owner"], plan=plan, node_id=own["id"], config=config, address=address)
     files = pending_files(wanted, server)
     if host.checks and files:

@@ -53,7 +53,7 @@ def package_plan(
     Returns:
         `version`, which is empty until the first installation has decided it; `running`, the versions of the cluster;
         `packages`, as APT takes them; `servers`, those of them that need `version`; `installs_sql_server`; and the
-        `preferences`, with those that apply `while_installing`.
+        `preferences`, which hold the installed servers at `held_version` until an upgrade.
     """
     running = [one for one in dict.fromkeys([state["package_version"], *cluster]) if one]
     uses_packages = state["method"] == "package"
@@ -63,6 +63,7 @@ def package_plan(
     servers = [SERVER_PACKAGES[program] for program in missing if program in SERVER_PACKAGES]
     upgraded = list(other) if upgrading and upstream_version(setting) else []
     clients = [_CLIENT] if set(missing) - set(SERVER_PACKAGES) else []
+    kept = {} if upgraded else other
     return {
         "version": version,
         "running": running,
@@ -70,8 +71,8 @@ def package_plan(
         "servers": servers + upgraded,
         "installs_sql_server": _SQL_SERVER in servers + upgraded,
         "packages": servers + clients + [f"{package}={version}-*" for package in upgraded],
-        "preferences": _preferences(version, {}),
-        "while_installing": _preferences(version, {} if upgraded else other),
+        "preferences": _preferences(version, kept),
+        "held_version": next(iter(kept.values()), version),
     }
 
 
@@ -114,4 +115,10 @@ def ndb_version_problems(plan: Mapping[str, Any], index: str) -> Iterator[str]:
         yield (
             f"{_SETTING} is {version} and the cluster has {' and '.join(running)}, expected new nodes of the same "
             "release series: run playbooks/upgrade.yml before you add nodes"
+        )
+    # Without the cluster's version in the repository, a lost node could not be replaced, and so NDB not be upgraded
+    elif not plan["upgrading"] and offered.intersection(running):
+        yield (
+            f"{_SETTING} is {version} and the cluster has {' and '.join(running)}, expected new nodes of the same "
+            "version: add them without this setting, then upgrade all with playbooks/upgrade.yml"
         )

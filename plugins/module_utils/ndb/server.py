@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from importlib.util import find_spec
@@ -16,7 +17,7 @@ from typing import Any
 from ..vms import libraries as vm_libraries
 from ..vms.libraries import is_binary
 from ..vms.processes import server_processes
-from ..vms.state import describe_unit, memory_mb, read_text, user_exists
+from ..vms.state import describe_unit, memory_mb, read_text, started_command, user_exists
 from .foreign_mysql import PACKAGE_DIRS, is_foreign_server, package_conflicts
 from .foreign_servers import SERVER_NAMES
 from .packages import NO_VERSIONS, is_repository_disabled, package_versions
@@ -28,6 +29,8 @@ OS_RELEASE = Path("/etc/os-release")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 APPARMOR_ENABLED = Path("/sys/module/apparmor/parameters/enabled")
 APPARMOR_DIR = Path("/etc/apparmor.d")
+UNIT_DIR = Path("/etc/systemd/system")
+_UNITS = {"ndb_mgmd": "ndb-mgmd.service", "ndbmtd": "ndb-datanode.service", "mysqld": "ndb-sql.service"}
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 
 
@@ -112,6 +115,23 @@ def find_installation(
     return Installation(method, (layout.archive_home / "bin",), layout.archive_home)
 
 
+def unit_binaries(programs: Sequence[str]) -> dict[str, Path]:
+    """The binary in the installed unit of each program. An SQL node that was removed leaves a disabled unit."""
+    units = {program: unit for program, unit in _UNITS.items() if program in programs}
+    commands = {
+        program: started_command(UNIT_DIR, unit).split()
+        for program, unit in units.items()
+        if program != "mysqld" or (UNIT_DIR / "multi-user.target.wants" / unit).is_symlink()
+    }
+    return {program: Path(words[0]) for program, words in commands.items() if words}
+
+
+def binary_version(path: Path, run: Callable[[Sequence[str]], str]) -> str:
+    """NDB's version according to a binary; empty if it prints none."""
+    found = re.search(r"(?:ndb-|Ver )(\d+\.\d+\.\d+)", run([str(path), "--no-defaults", "--version"]))
+    return found[1] if found else ""
+
+
 def distribution(text: str) -> tuple[str, str]:
     """ID and codename of the VM's distribution, from its os-release file."""
     fields = {name: value.strip("\"' ") for name, _equals, value in (line.partition("=") for line in text.splitlines())}
@@ -172,6 +192,14 @@ def describe(
     uses_apt = installation.method == "package" and apt
     distribution_id, codename = distribution(read_text(OS_RELEASE) or "")
     first = next(iter(paths.values()), installation.directories[0] / "-")
+    installed = unit_binaries(programs)
+    # Each role resolves `auto` for its own binary, which an image may have without the others
+    replaced = [
+        program
+        for program, path in installed.items()
+        if path.parent not in (*installation.directories, *find_installation(layout, [program]).directories)
+    ]
+    is_in_image = installation.method == "preinstalled" and not missing and os.access(first, os.X_OK)
     return {
         "method": installation.method,
         "base_dir": str(installation.base_dir),
@@ -179,6 +207,9 @@ def describe(
         "plugin_dir": str(installation.plugin_dir),
         "paths": {program: str(path) for program, path in paths.items()},
         "missing": missing,
+        "unit_binaries": {program: str(path) for program, path in installed.items()},
+        "replaced": replaced,
+        "preinstalled_version": binary_version(first, run) if is_in_image else "",
         "conflicts": package_conflicts(missing, installation.foreign, run)
         if uses_apt and missing
         else [str(path) for path in installation.foreign if "mysqld" in missing],

@@ -15,6 +15,7 @@ from .apparmor import sql_paths
 from .foreign_servers import foreign_server_problem
 from .nodes import DATANODE, SQL, of_kind
 from .role_checks import sql_problems
+from .version_change import version_problems
 
 UNIT = "ndb-sql.service"
 # The server reads these when it starts
@@ -60,6 +61,7 @@ def host_plan(host: Host) -> SqlNodePlan:
         fixed = host.resolved(keys["fixed"], **directories, **computed)
         foreign = foreign_server_problem(server["processes"], UNIT, host["ndb_sql_port"])
         host.require(sql_problems(host["ndb_sql_socket"], extra, fixed, tls), [foreign])
+        host.require(version_problems(host, plan, "mysqld", server["sql_has_data"]))
         settings = {**host.resolved(keys["general"]), **extra, **tls, **fixed}
         wanted = host.rendered(plan=plan, node_id=node_id, settings=settings, read=host.paths(*_READ_FILES))
         files = pending_files(wanted, server)

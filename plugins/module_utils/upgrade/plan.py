@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
@@ -14,17 +14,22 @@ from ..ndb.packages import UPGRADED
 
 RESUMING = "; resuming an interrupted upgrade"
 COMMIT_DIGITS = 12
+_DATA_NODE = "(ndb-datanode)"
 
 
 @dataclass(frozen=True)
 class _Tier:
-    """ZooKeeper or NDB. `processes` has a label for each running server, and whether it runs from `home`."""
+    """ZooKeeper or NDB. `processes` has a label for each running server, and whether it runs from `home`.
+
+    `may_resume` is false if the upgraded servers were added with the new version, so that no backup was taken yet.
+    """
 
     name: str
     setting: str
     home: str
     versions: set[str]
     processes: list[tuple[str, bool]]
+    may_resume: bool = True
 
     @property
     def outdated(self) -> list[str]:
@@ -32,7 +37,7 @@ class _Tier:
 
     @property
     def has_started(self) -> bool:
-        return any(is_upgraded for _label, is_upgraded in self.processes)
+        return self.may_resume and any(is_upgraded for _label, is_upgraded in self.processes)
 
     @property
     def line(self) -> str:
@@ -54,7 +59,7 @@ def _zookeeper(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     return _Tier("ZooKeeper", "zookeeper_archive", states[queried[0]]["home"], versions, processes)
 
 
-def _ndb(hosts: Mapping[str, Mapping[str, Any]], package_version: str) -> _Tier | None:
+def _ndb(hosts: Mapping[str, Mapping[str, Any]], package_version: str, is_unfinished: bool) -> _Tier | None:
     """Describe NDB, or return None if this run has inspected none of its hosts."""
     states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     if not states:
@@ -68,11 +73,13 @@ def _ndb(hosts: Mapping[str, Mapping[str, Any]], package_version: str) -> _Tier 
         for name, unit in state["units"].items()
         if unit["running"]
     ]
+    # NDB takes no backup while the versions of its data nodes differ
+    may_resume = is_unfinished or any(is_upgraded and _DATA_NODE in label for label, is_upgraded in processes)
     first = next(iter(states.values()))
     if first["method"] == "package":
         packages = f"the packages of {package_version or first['package_version']}"
-        return _Tier("NDB", "ndb_common_package_version", packages, versions, processes)
-    return _Tier("NDB", "ndb_common_archive", first["base_dir"], versions, processes)
+        return _Tier("NDB", "ndb_common_package_version", packages, versions, processes, may_resume)
+    return _Tier("NDB", "ndb_common_archive", first["base_dir"], versions, processes, may_resume)
 
 
 def _is_upgraded(unit: Mapping[str, Any], state: Mapping[str, Any]) -> bool:
@@ -109,10 +116,18 @@ def upgrade_plan(
     ndb: Mapping[str, Mapping[str, Any]],
     openwhisk: Mapping[str, Mapping[str, Any]],
     package_version: str,
+    unfinished: Collection[str],
 ) -> dict[str, list[str]]:
-    """The report, and the tiers whose upgrade is needed and has not started. Tiers that --tags skipped are omitted."""
-    tiers = [tier for tier in (_zookeeper(zookeeper), _ndb(ndb, package_version)) if tier]
+    """The report, the tiers that are `unchanged`, and those whose upgrade is needed and has not started.
+
+    Tiers that --tags skipped are omitted. `unfinished` has the recorded parts of an interrupted upgrade.
+    """
+    tiers = [tier for tier in (_zookeeper(zookeeper), _ndb(ndb, package_version, "ndb" in unfinished)) if tier]
     lines = [tier.line for tier in tiers]
     if openwhisk["release_values"]:
         lines.append(_openwhisk_line(openwhisk))
-    return {"lines": lines, "starting": [tier.name for tier in tiers if tier.outdated and not tier.has_started]}
+    return {
+        "lines": lines,
+        "starting": [tier.name for tier in tiers if tier.outdated and not tier.has_started],
+        "unchanged": [tier.name.lower() for tier in tiers if not tier.outdated],
+    }

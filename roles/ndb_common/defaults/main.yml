@@ -17,6 +17,7 @@ ndb_common_archive: ""
 ndb_common_archive_checksum: ""
 ndb_common_archive_dir: /opt
 ndb_common_package_version: ""
+ndb_common_upgrade: false
 ndb_common_apt_repository: https://repo.mysql.com/apt
 ndb_common_apt_component: mysql-cluster-8.4-lts
 ndb_common_apt_key: https://repo.mysql.com/RPM-GPG-KEY-mysql-2025

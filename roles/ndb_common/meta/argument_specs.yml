@@ -72,8 +72,14 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Version of the MySQL packages, such as V(8.4.7). New hosts get it, and C(upgrade.yml) upgrades the others to it.
+          - Version of the MySQL packages, such as V(8.4.7). A new cluster gets it, and C(upgrade.yml) upgrades to it.
           - If empty, a host keeps its installed version, and a new host gets the cluster's version.
+      ndb_common_upgrade:
+        type: bool
+        default: false
+        description:
+          - Whether the NDB roles may upgrade an existing cluster in your own playbook. Take a backup first, because NDB cannot be
+            downgraded. Of the collection's playbooks, only C(upgrade.yml) upgrades NDB, whatever this setting is.
       ndb_common_apt_repository:
         type: str
         default: https://repo.mysql.com/apt

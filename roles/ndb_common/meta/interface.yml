@@ -6,4 +6,4 @@ results:
   _ndb_common_own: the nodes on this host
   _ndb_common_plan: the CommonPlan of this host; defined after inspect.yml
   _ndb_common_plan_names: the variables in which a plan finds the package version of another host
-  _ndb_common_upgrading: whether this run may replace the packages of installed servers
+  _ndb_common_upgrading: whether this run may replace the binaries of installed servers

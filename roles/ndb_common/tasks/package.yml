@@ -31,7 +31,7 @@
 
 - name: Pin the MySQL packages for this installation
   ansible.builtin.copy:
-    content: "{{ _ndb_common_plan.apt.while_installing }}"
+    content: "{{ _ndb_common_plan.apt.preferences }}"
     dest: /etc/apt/preferences.d/lambdafs-ndb
     mode: "0644"
   when: _ndb_common_plan.apt.version | length > 0

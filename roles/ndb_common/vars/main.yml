@@ -11,7 +11,11 @@ _ndb_common_own: "{{ _ndb_common_nodes | selectattr('name', '==', inventory_host
 _ndb_common_client_file:
   copy: "{{ role_path }}/../../plugins/module_utils/ndb/management.py"
   path: /usr/local/lib/lambdafs/ndb_management.py
-_ndb_common_upgrading: "{{ __lambdafs_scope.playbook | default('') == 'upgrade' }}"
+# site.yml continues what upgrade.yml has begun, because only site.yml repairs a node that is down
+_ndb_common_upgrading: >-
+  {{ ndb_common_upgrade | bool if hostvars['localhost'].__lambdafs_scope is not defined
+     else hostvars['localhost'].__lambdafs_scope.playbook == 'upgrade'
+          or 'ndb' in hostvars['localhost']._state_unfinished.upgrading | default([]) }}
 # The variables that may hold a host's NDB plan. _ndb_common_plan is first, because it is the newest after an installation
 _ndb_common_plan_names: [_ndb_common_plan, _ndb_mgmd_plan, _ndb_datanode_plan, _ndb_sql_plan]
 

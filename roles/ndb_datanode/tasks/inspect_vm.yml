@@ -8,4 +8,5 @@
       upgrading: "{{ _ndb_common_upgrading }}"
       peer_plans: "{{ _ndb_common_plan_names }}"
       zookeeper_directories: "{{ _zookeeper_plan.directories | default([]) }}"
+      data_node_plan: _ndb_datanode_plan
   register: _ndb_datanode_plan

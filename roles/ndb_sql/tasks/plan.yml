@@ -8,5 +8,6 @@
       upgrading: "{{ _ndb_common_upgrading }}"
       peer_plans: "{{ _ndb_common_plan_names }}"
       zookeeper_directories: "{{ _zookeeper_plan.directories | default([]) }}"
+      data_node_plan: _ndb_datanode_plan
       my_cnf: "{{ __ndb_sql_my_cnf }}"
   register: _ndb_sql_plan

@@ -13,7 +13,8 @@ __upgrade_ndb: >-
      | lambdafs.cluster._host_variables(hostvars, {'state': '_ndb_common_plan.server', 'cluster': '_ndb_sql_cluster'}) }}
 __upgrade_plan: >-
   {{ __upgrade_zookeeper | lambdafs.cluster._upgrade_plan(
-       __upgrade_ndb, __upgrade_openwhisk, ndb_common_package_version | default('', true)) }}
+       __upgrade_ndb, __upgrade_openwhisk, ndb_common_package_version | default('', true),
+       _state_unfinished.upgrading | default([])) }}
 
 # Helm keeps its own record of an unfinished upgrade of OpenWhisk
 __upgrade_tiers: >-

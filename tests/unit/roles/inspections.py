@@ -16,6 +16,9 @@ def _ndb(options: dict[str, Any]) -> dict[str, Any]:
         "base_dir": "/usr",
         "plugin_dir": "/usr/lib/mysql/plugin",
         "paths": {program: f"/usr/sbin/{program}" for program in options["programs"]},
+        "unit_binaries": {program: f"/usr/sbin/{program}" for program in options["programs"]},
+        "replaced": [],
+        "preinstalled_version": "",
         "apparmor_profiles": dict.fromkeys(options["programs"], ""),
         "units": dict.fromkeys(options["units"], SETTLED),
         "data_node": {"known_ids": [3, 4], "has_data": True, "device": "", "mount": [], "volume_missing": False},
@@ -70,7 +73,12 @@ def _hadoop(options: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-_RESULTS = {"_ndb_server_info": _ndb, "_zookeeper_server_info": _zookeeper, "_hadoop_vm_info": _hadoop}
+_RESULTS = {
+    "_ndb_server_info": _ndb,
+    "_zookeeper_server_info": _zookeeper,
+    "_hadoop_vm_info": _hadoop,
+    "ndb_cluster_info": lambda _options: {"nodes": []},
+}
 
 
 def inspection(module: str, options: dict[str, Any]) -> dict[str, Any]:

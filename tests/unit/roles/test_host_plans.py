@@ -81,7 +81,12 @@ def test_check_mode_gives_files_to_root_until_the_user_exists(role):
         ("ndb_datanode", {"ndb_datanode_stop_timeout": "30"}, {}, "ndb_datanode_stop_timeout"),
         ("ndb_datanode", {}, {"conflicts": ["mariadb-server"]}, "mariadb-server"),
         ("ndb_datanode", {}, {"processes": [FOREIGN | {"name": "ndbd"}]}, "process 7"),
-        ("ndb_datanode", {}, {"data_node": {"volume_missing": True, "device": ""}}, "no disk with the label"),
+        (
+            "ndb_datanode",
+            {},
+            {"data_node": {"volume_missing": True, "has_data": False, "device": ""}},
+            "no disk with the label",
+        ),
         ("ndb_mgmd", {}, {"processes": [FOREIGN | {"name": "ndb_mgmd"}]}, "ndb_common_mgmd_port"),
         ("ndb_sql", {}, {"processes": [FOREIGN | {"name": "mariadbd"}]}, "ndb_sql_port"),
         ("ndb_sql", {"ndb_sql_extra_settings": {"port": 1}}, {}, "ndb_sql_extra_settings holds port"),

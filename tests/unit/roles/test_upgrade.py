@@ -49,7 +49,7 @@ def role(*vms: dict[str, Any], **given: Any) -> Roles:
 def test_each_tier_reports_its_current_and_target_version() -> None:
     cluster = {"_ndb_sql_cluster": {"nodes": [{"version": "8.4.7"}, {"version": "8.4.6"}, {"version": ""}]}}
     vms = [zookeeper("zk0", NEW), ndb("mgm0", ndb_mgmd=NEW, mysqld=OLD) | cluster, ndb("data0", ndbmtd=OLD)]
-    assert role(*vms).value("__upgrade_plan.lines") == [
+    assert role(*vms, _state_unfinished={"upgrading": ["ndb"]}).value("__upgrade_plan.lines") == [
         "ZooKeeper 3.8.0 is unchanged: every server runs /opt/new; set zookeeper_archive to upgrade",
         "NDB 8.4.6 and 8.4.7 will be upgraded to /opt/new on mgm0 (mysqld), data0 (ndbmtd);"
         " resuming an interrupted upgrade",
@@ -71,6 +71,16 @@ def test_a_tier_needs_a_backup_until_some_of_it_is_new(
 def test_a_half_upgraded_tier_does_not_cancel_the_backup_of_another() -> None:
     roles = role(zookeeper("zk0", NEW), zookeeper("zk1", OLD), ndb("data0", ndbmtd=OLD))
     assert roles.value("__upgrade_plan.starting") == ["NDB"]
+
+
+@pytest.mark.parametrize(("recorded", "starting"), [([], ["NDB"]), (["ndb"], [])])
+def test_a_server_that_was_added_with_the_new_version_does_not_cancel_the_backup(recorded, starting):
+    roles = role(ndb("mgm0", ndb_mgmd=NEW), ndb("data0", ndbmtd=OLD), _state_unfinished={"upgrading": recorded})
+    assert roles.value("__upgrade_plan.starting") == starting
+
+
+def test_a_tier_without_outdated_servers_is_unchanged():
+    assert role(zookeeper("zk0", OLD), ndb("data0", ndbmtd=NEW)).value("__upgrade_plan.unchanged") == ["ndb"]
 
 
 def openwhisk(action: str | None, origin: str = "", version: str = "1.0.1", wanted: str = "1.0.1") -> dict[str, Any]:

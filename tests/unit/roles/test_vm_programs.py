@@ -57,7 +57,9 @@ def command_of(tmp_path):
         roles = on_server(role, **given)
         roles.variables["hostvars"]["mgm-0"]["private_ip_address"] = "127.0.0.1"
         text = content_of(roles.plan(role), f"{unit}.service")
-        (line,) = re.findall(r"^ExecSt(?:art|op)=\+?/usr/bin/python3 (?:-B )?/usr/local/lib/lambdafs/(.*)", text, re.MULTILINE)
+        (line,) = re.findall(
+            r"^ExecSt(?:art|op)=\+?/usr/bin/python3 (?:-B )?/usr/local/lib/lambdafs/(.*)", text, re.MULTILINE
+        )
         script, *arguments = shlex.split(line)
         return [sys.executable, "-S", "-E", str(tmp_path / script), *arguments]  # only the standard library
 

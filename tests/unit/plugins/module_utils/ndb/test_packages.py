@@ -52,7 +52,7 @@ def apt(tmp_path):
 
     def simulate(planned, offered, installed=None):
         status = [record(*one, "Status: install ok installed") for one in (installed or {}).items()]
-        files = {"Packages": index(*offered), "status": "\n".join(status), "preferences": planned["while_installing"]}
+        files = {"Packages": index(*offered), "status": "\n".join(status), "preferences": planned["preferences"]}
         for name, text in files.items():
             (tmp_path / name).write_text(text, encoding="ascii")
         places = {"Etc::preferences": "preferences", "State::status": "status", "State::lists": "", "Cache": ""}
@@ -98,6 +98,13 @@ def test_a_second_server_on_a_host_does_not_upgrade_the_first(apt):
     assert apt(planned, ["8.4.7"], installed) == {DATA: "8.4.7"}
 
 
+def test_apt_holds_a_server_until_the_upgrade(apt, tmp_path):
+    installed = {DATA: "8.4.6"}
+    planned = plan(installed=installed, setting="8.4.7")
+    assert apt(planned | {"packages": [DATA]}, ["8.4.7"], installed) == {}
+    assert package_versions(lambda _command: "", tmp_path / "preferences")["held_version"] == planned["held_version"]
+
+
 @pytest.mark.parametrize("setting", ["8.4.7", " 8.4.7-1ubuntu24.04 "])
 def test_only_an_upgrade_replaces_a_server(apt, setting):
     installed = {DATA: "8.4.6"}
@@ -116,6 +123,7 @@ def test_only_an_upgrade_replaces_a_server(apt, setting):
         (plan("mysqld", setting="8.4.5", cluster=()), ["8.4.7"], ["expected 8.4.5", "to 8.4.7"]),
         (plan(installed={DATA: "8.4.6"}, setting="8.4.5", upgrading=True), ["8.4.5"], ["downgraded"]),
         (plan("ndbmtd", setting="9.7.4"), ["9.7.4"], ["same release series"]),
+        (plan("ndbmtd", setting="8.4.7"), ["8.4.6", "8.4.7"], ["same version", "upgrade.yml"]),
     ],
 )
 def test_a_version_that_cannot_be_installed_is_named(planned, offered, words):
