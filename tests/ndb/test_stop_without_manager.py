@@ -10,7 +10,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from itertools import count
-from threading import Event
+from threading import Event, Thread
 
 import pymysql
 import pytest
@@ -56,7 +56,7 @@ class Units:
 
     def supervise(self, node):
         self.cluster.reap(node)
-        self.run("ExecStartPost", node)
+        Thread(target=self.run, args=("ExecStartPost", node), daemon=True).start()
 
     def stop(self, *nodes):
         """Stop the nodes at the same time."""

@@ -198,7 +198,7 @@ def main() -> None:
     parser.add_argument("--host", default="", help="the node's address")
     parser.add_argument("--node-group", action="append", default=[], help="the addresses of a group, with commas")
     parser.add_argument("--port", type=int, default=0, help="the data nodes' ServerPort")
-    parser.add_argument("--watch", action="store_true", help="do not stop the node, but watch its peers as a daemon")
+    parser.add_argument("--watch", action="store_true", help="stop the node only if its peers end the cluster")
     arguments = parser.parse_args()
     if not arguments.pid:
         return
@@ -208,12 +208,10 @@ def main() -> None:
     addresses = parse_connectstring(arguments.connectstring)
     groups = [group.split(",") for group in arguments.node_group]
     connections = Connections(int(arguments.pid), arguments.host, groups, arguments.port)
-    if not arguments.watch:
-        text = stop(process, connections, addresses, arguments.node_id, arguments.manager_seconds, arguments.seconds)
-    elif os.fork():
-        return
-    else:
+    if arguments.watch:
         text = watch(process, connections, addresses, arguments.node_id, arguments.seconds)
+    else:
+        text = stop(process, connections, addresses, arguments.node_id, arguments.manager_seconds, arguments.seconds)
     print(text, file=sys.stderr, flush=True)
 
 
