@@ -101,8 +101,13 @@ class Connections:
         self._closed: set[str] = set()
 
     def has_manager(self, managers: Sequence[Address]) -> bool:
-        """Whether the node is connected to the port of a management server."""
-        return any(one.remote.port == manager.port for one in _sockets(self._pid)[0] for manager in managers)
+        """Whether the node is connected to a management server. An idle connection outlasts a host that has died."""
+        ports = {one.remote.port for one in _sockets(self._pid)[0]}
+        for manager in managers:
+            if manager.port in ports:
+                with suppress(OSError), socket.create_connection((manager.host, manager.port), _PROBE_SECONDS):
+                    return True
+        return False
 
     def forget_peers(self) -> None:
         """Discard what `probe_peers` has found."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import random
 import socket
 import struct
@@ -47,6 +48,17 @@ def test_any_address_is_read_as_the_kernel_writes_it(library):
             text = "".join(f"{word:08X}" for (word,) in struct.iter_unpack("=I", packed)) + f":{port:04X}"
             (found,) = library.parse_sockets(f"header\n0: {text} {text} 01 0:0 0:0 0 0 0 77\n0: {text} {text} 06\n")
             assert (found.remote, found.link) == (management.Address(str(ip_address(expected)), port), "socket:[77]")
+
+
+def test_a_connection_does_not_count_after_its_management_server_has_gone(library):
+    connections = library.Connections(os.getpid(), "", [], 0)
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        managers = [management.Address(*server.getsockname())]
+        assert not connections.has_manager(managers)
+        with socket.create_connection(server.getsockname()), server.accept()[0]:
+            assert connections.has_manager(managers)
+            server.close()
+            assert not connections.has_manager(managers)
 
 
 NODE = """
