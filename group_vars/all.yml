@@ -43,7 +43,7 @@
 # lambdafs_subnet: ""
 
 ## On your own machines, whether an nftables table on each host closes the deployment's ports to all but its
-## hosts, its Kubernetes nodes and pods, and lambdafs_operator_cidrs. false removes the table.
+## hosts, the Kubernetes nodes that can run NameNodes, and lambdafs_operator_cidrs. false removes the table.
 # lambdafs_firewall: true
 
 ### Selects the defaults for counts, instance types and disks

@@ -124,6 +124,11 @@ OMISSIONS: tuple[Omission, ...] = (
         "eks_openwhisk_auth_guest",
         "eks_openwhisk_database_password",
     ),
+    _remembered(
+        "The drivers keep the file until you delete it.", "driver_vm_copy_operator_key", "driver_vm_kubeconfig"
+    ),
+    _remembered("The subnets stay in their zones.", "lambdafs_availability_zones"),
+    _remembered("Only on a cluster without access entries, in its ConfigMap `aws-auth`.", "lambdafs_eks_admins"),
     _remembered("Your own machines keep their recorded addresses.", "lambdafs_subnet"),
     _rejected(
         "If the run needs a secret that the state directory then lacks.",
@@ -166,6 +171,7 @@ OMISSIONS: tuple[Omission, ...] = (
         "ndb_mgmd_extra_parameters",
     ),
     _rejected("If the rows would not fit.", "ndb_mgmd_data_memory"),
+    _rejected("By Kubernetes, if a volume would shrink.", "eks_openwhisk_volume_sizes_mib"),
     _rejected("The data volume keeps its file system.", "ndb_datanode_filesystem"),
     _rejected(
         "If OpenWhisk would lose a volume or its database.",

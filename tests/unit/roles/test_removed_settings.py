@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.certificate import alternative_names
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.omissions import OMISSIONS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import _wanted
 from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config, _zookeeper_config, hadoop_config
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.plain_values import plain
@@ -152,16 +153,12 @@ VALUES = {
     "zookeeper_jvm_options": (Host.zookeeper, ["-Dmine=1"]),
 }
 EXEMPT = {
-    "is remembered, or its omission is rejected": """
-        eks_openwhisk_volume_sizes_mib lambdafs_availability_zones lambdafs_eks_addon_versions
-        lambdafs_eks_endpoint_cidrs lambdafs_eks_logging lambdafs_operator_cidrs lambdafs_private_subnet_cidrs
-        lambdafs_public_subnet_cidrs lambdafs_subnet_ids lambdafs_tags""",
     "applies to new instances": """
         lambdafs_driver_hopsfs_private_ips lambdafs_driver_lambdafs_private_ips lambdafs_ndb_datanode_amis
         lambdafs_ndb_datanode_private_ips lambdafs_ndb_mgmd_private_ips lambdafs_ndb_sql_private_ips
         lambdafs_zookeeper_private_ips""",
     "is in no file that a role renders": """
-        awx_settings lambdafs_eks_admins lambdafs_operator_keys ndb_sql_further_databases""",
+        awx_settings lambdafs_operator_keys ndb_sql_further_databases""",
     "names hosts, or what is installed on them": """
         driver_vm_clients driver_vm_drivers driver_vm_namenode_hosts driver_vm_ndb_mgmd_hosts driver_vm_ndb_sql_hosts
         driver_vm_preinstalled_benchmark_dirs driver_vm_preinstalled_homes driver_vm_zookeeper_hosts
@@ -178,7 +175,8 @@ EXEMPT = {
 def test_every_list_and_dictionary_has_a_value_or_a_reason():
     options = (option for role in read_role_options(ROOT / "roles").values() for option in role.items())
     settings = {name for name, spec in options if spec.get("type") in ("list", "dict")}
-    assert sorted([*VALUES, *" ".join(EXEMPT.values()).split()]) == sorted(settings)
+    remembered_or_rejected = {name for row in OMISSIONS for name in row.settings} - VALUES.keys()
+    assert sorted([*VALUES, *" ".join(EXEMPT.values()).split()]) == sorted(settings - remembered_or_rejected)
 
 
 @pytest.mark.parametrize("name", VALUES)

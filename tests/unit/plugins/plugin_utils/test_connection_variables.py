@@ -7,7 +7,10 @@ from typing import Any
 import pytest
 import yaml
 from ansible.template import trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import unbound_connections, unbound_variables
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import (
+    unbound_connections,
+    unbound_variables,
+)
 
 from tests.repository import ROOT
 
