@@ -31,7 +31,7 @@ from tests.e2e.own.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, r
 from tests.e2e.own.snapshots import STAYING, differences, snapshot
 from tests.e2e.own.sockets import check_bound_narrowly
 from tests.e2e.own.stranger import Stranger, listener
-from tests.e2e.services.database import DATABASE, sql_command
+from tests.e2e.services.database import DATABASE, HOPSFS_DATABASE, sql_command
 from tests.e2e.services.experiments import SHORT_BENCHMARK
 
 pytestmark = pytest.mark.e2e
@@ -516,6 +516,8 @@ def test_the_owners_files_are_in_the_way_of_a_new_deployment(user):
 
 def test_a_takeover_names_a_connected_stranger_and_then_serves_none(user, stranger, tmp_path):
     released = extract_release(WITHOUT_FIREWALL, tmp_path / "released")
+    with user.edited_inventory() as inventory:  # as in the backup that the next test restores
+        inventory["all"]["vars"]["lambdafs_hopsfs_database"] = HOPSFS_DATABASE
     shutil.copytree(
         user.checkout / INVENTORY, released / INVENTORY, dirs_exist_ok=True, ignore=lambda *_: ["00-groups.yml"]
     )
