@@ -30,7 +30,7 @@ options:
     type: dict
   overrides:
     description:
-      - Properties that override the other definitions in the file, which are kept. They are appended with a comment.
+      - Properties that override the other definitions in the file, which are kept. They are appended with a mark.
       - A later call with O(overrides) removes those that it does not list. A call without it keeps them.
     type: dict
     version_added: 0.11.0

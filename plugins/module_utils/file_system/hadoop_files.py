@@ -17,6 +17,11 @@ HIDDEN = "(hidden)"
 _SECRET = re.compile(r"(?i)passw(?:or)?d|secret|\.auth$")
 _EMPTY_XML = '<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n</configuration>\n'
 _TEMPORARY = "<!-- temporary: lambdafs.cluster -->"
+# Also matches after an editor has reformatted the element
+_TEMPORARY_PROPERTY = re.compile(
+    rf"(?:^[ \t]*)?<property>\s*<name>[^<]*</name>\s*<value>[^<]*</value>\s*</property>\s*{_TEMPORARY}[ \t]*\r?\n?",
+    re.MULTILINE,
+)
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 # A key ends at the first unescaped whitespace, = or :
 _KEY = re.compile(r"[ \t\f]*((?:\\.|[^\\ \t\f=:])*)[ \t\f]*[=:]?[ \t\f]*", re.DOTALL)
@@ -77,25 +82,18 @@ def with_temporary(text: str, properties: Mapping[str, str]) -> str:
         return text
     if final := [found.name for found in _find_xml(text) if found.name in properties and found.final == "true"]:
         raise UnreadableFile(f"it marks {final[0]} as final, expected a property that can be overridden")
-    return append_xml(text, "".join(marked_element(name, value, _TEMPORARY) for name, value in properties.items()))
+    lines = (f"    <property>{property_content(*one)}</property> {_TEMPORARY}\n" for one in properties.items())
+    return append_xml(text, "".join(lines))
 
 
 def without_temporary(text: str) -> str:
     """The text without what `with_temporary` has added."""
-    return marked_pattern(_TEMPORARY).sub("", text)
+    return _TEMPORARY_PROPERTY.sub("", text)
 
 
-def marked_element(name: str, value: str, mark: str) -> str:
-    """A line of XML with a property and a comment."""
-    return f"    <property><name>{escape(name)}</name><value>{escape(value)}</value></property> {mark}\n"
-
-
-def marked_pattern(mark: str) -> re.Pattern[str]:
-    """Matches a `marked_element`, even if an editor has reformatted it."""
-    return re.compile(
-        rf"(?:^[ \t]*)?<property>\s*<name>[^<]*</name>\s*<value>[^<]*</value>\s*</property>\s*{mark}[ \t]*\r?\n?",
-        re.MULTILINE,
-    )
+def property_content(name: str, value: str) -> str:
+    """The content of a property element, on one line."""
+    return f"<name>{escape(name)}</name><value>{escape(value)}</value>"
 
 
 def append_xml(text: str, lines: str) -> str:

@@ -11,10 +11,15 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-from .hadoop_files import append_xml, logical_lines, marked_element, marked_pattern, parse, property_text
+from .hadoop_files import append_xml, logical_lines, parse, property_content, property_text
 
-_MARK = "<!-- override: lambdafs.cluster -->"
-_MARKED = marked_pattern(_MARK)
+# An attribute, which Hadoop ignores. A comment could end up beside another property when the user edits the file
+_MARK = 'override="lambdafs.cluster"'
+_MARKED = re.compile(
+    rf"(?:^[ \t]*)?<property\s+{_MARK}>\s*<name>[^<]*</name>\s*(?:<value>[^<]*</value>|<value\s*/>)\s*</property>"
+    r"[ \t]*\r?\n?",
+    re.MULTILINE,
+)
 # Precedes an override in a properties file. With the name, it cannot apply to the next line if the override is deleted
 _COMMENT = "# override: lambdafs.cluster: "
 _NOTICE = "lambdafs.cluster rewrites the properties that are marked as override"
@@ -28,7 +33,7 @@ def with_overrides(text: str, file_format: str, overrides: Mapping[str, str]) ->
     """Return the text, which has no overrides and is a result of `edit`, with these."""
     if file_format == "xml":
         notice = "" if _NOTICE in text else f"    <!-- {_NOTICE} -->\n"
-        lines = "".join(marked_element(name, value, _MARK) for name, value in overrides.items())
+        lines = "".join(f"    <property {_MARK}>{property_content(*one)}</property>\n" for one in overrides.items())
         return append_xml(_PROPERTY.sub(lambda one: _overridable(one[0], overrides), text), notice + lines)
     notice = "" if _NOTICE in text else f"# {_NOTICE}\n"
     lines = "".join(_comment(name) + property_text(name, value, file_format) for name, value in overrides.items())

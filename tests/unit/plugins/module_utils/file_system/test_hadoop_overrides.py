@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import random
+import re
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit, parse
@@ -119,6 +120,23 @@ def test_a_mark_whose_override_was_deleted_does_not_take_the_next_line(tmp_path,
     file.text = file.text.replace("new=3", "own=4")
     file.write({})
     assert file.values["own"] == "4"
+
+
+def test_a_deleted_override_does_not_take_the_property_before_it(xml):
+    xml.write({"new": "3"})
+    xml.edit({"own": "4"})
+    xml.write({"new": "5"})
+    xml.text = re.sub("<property[^>]*><name>new<.*?</property>", "", xml.text)
+    xml.write({})
+    assert xml.values == {"theirs": "2", "own": "4", **MANAGED}
+
+
+def test_a_property_directly_after_a_reformatted_override_stays(xml):
+    xml.write({"new": "3"})
+    head, end, tail = xml.text.replace("><", ">\n<").rpartition("</property>")
+    xml.text = f"{head}{end}\n<property><name>own</name><value>4</value></property>\n{tail}"
+    xml.write({})
+    assert xml.values == {"theirs": "2", "own": "4", **MANAGED}
 
 
 def test_a_final_property_is_final_again_afterwards(xml):
