@@ -311,5 +311,7 @@ def _edit_properties(text: str, wanted: Mapping[str, str]) -> str:
     ]
     if kept and not kept[-1].endswith(("\n", "\r")):
         kept[-1] += "\n"
+    if kept and lines[-1][1] is not None and _is_continued(re.sub(r"\r?\n\Z", "", kept[-1])):
+        kept.append("\n")  # or else the value would continue into the next line that is appended
     present = {name for _raw, name, _value in lines}
     return "".join(kept) + "".join(f"{property_line(name, wanted[name])}\n" for name in wanted if name not in present)

@@ -122,6 +122,17 @@ def test_a_mark_whose_override_was_deleted_does_not_take_the_next_line(tmp_path,
     assert file.values["own"] == "4"
 
 
+@pytest.mark.parametrize("end", ["", "\n", "\r\n"])
+def test_a_last_line_with_a_backslash_does_not_continue_into_an_override(tmp_path, capsys, end):
+    file = File(tmp_path / "site", "properties", capsys)
+    file.write({})
+    file.text += f"own=4\\{end}"
+    file.write({"new": "3"})
+    file.write({})
+    assert file.values == {"theirs": "2", "own": "4", **MANAGED}
+    assert not file.write({})["changed"]
+
+
 def test_a_deleted_override_does_not_take_the_property_before_it(xml):
     xml.write({"new": "3"})
     xml.edit({"own": "4"})
