@@ -19,7 +19,7 @@ from ..helm.node_volumes import installed_volumes, place_of
 from .identity import Deployment
 from .log_removal import log_directory, may_have_logs, remove_logs
 from .objects import Found, list_objects
-from .volume_directory import remove_directory
+from .volume_directory import directory_of, remove_directory
 
 
 @dataclass
@@ -66,7 +66,12 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
     for place in places:
         reason = obstacle or {True: "", False: "it is down", None: "it has left the cluster"}[nodes.get(place["node"])]
         found_at = f"OpenWhisk's volumes in {place['directory']} on node {place['node']}"
-        if failure := reason or ("" if check_mode else remove_directory(release, keeper, place, timeout)):
+        if place["directory"] != directory_of(deployment.key, release.namespace, release.name):
+            result.volumes.append(place)
+            result.remaining.append(
+                f"{place['directory']} on node {place['node']}, because its name is not that of this release's volumes"
+            )
+        elif failure := reason or ("" if check_mode else remove_directory(release, keeper, place, timeout)):
             result.volumes.append(place)
             result.remaining.append(f"{found_at}, because {failure}; they hold API keys, so delete them there")
         else:

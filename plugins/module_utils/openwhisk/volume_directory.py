@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -44,8 +43,6 @@ def protection_job(keeper: Object, release: str, place: Mapping[str, str]) -> di
 
 def remove_directory(release: Release, keeper: Object, place: Mapping[str, str], timeout: float) -> str:
     """Delete the `directory` of a place on its `node`. Return why it is still there, or an empty string."""
-    if not re.fullmatch(rf"{_PARENT}/{_PREFIX}[0-9a-f]{{{_DIGITS}}}", place["directory"]):
-        return "a deployment creates no directory of that name"
     pods = {place["node"]: _pod(keeper, place, _DELETE)}
     return run_removals(release, f"remove-{_NAME}", pods, timeout).get(place["node"], "")
 

@@ -265,9 +265,13 @@ def test_the_volumes_of_an_unreachable_node_are_named_and_stay_recorded(stored, 
     )
 
 
-@pytest.mark.parametrize("name", ["", "..", "mysql"])
-def test_an_edited_record_deletes_nothing(stored, name):
+@pytest.mark.parametrize("check_mode", [True, False])
+@pytest.mark.parametrize("name", ["", "..", "mysql", "lambdafs-openwhisk-0123456789abcdef"])
+def test_an_edited_record_deletes_nothing(stored, name, check_mode):
     cluster, _record, directory = stored
-    (directory.parent / "mysql").mkdir()
-    assert remove(cluster, {"volumes": [{"node": "node2", "directory": f"/var/lib/{name}"}]}).removed == []
-    assert directory.exists() and (directory.parent / "mysql").exists()
+    (directory.parent / name / "owdev-couchdb-pvc").mkdir(parents=True)
+    before = set(cluster.root.rglob("*"))
+    result = remove(cluster, {"volumes": [{"node": "node2", "directory": f"/var/lib/{name}"}]}, check_mode)
+    assert (result.removed, set(cluster.root.rglob("*"))) == ([], before)
+    (remaining,) = result.remaining
+    assert f"/var/lib/{name}" in remaining and "delete" not in remaining
