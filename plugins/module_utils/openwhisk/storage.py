@@ -35,7 +35,7 @@ def read_storage(release: Release) -> dict[str, Any]:
         has_default_class: whether the cluster has a default StorageClass.
         place: the `node`, `hostname` and `directory` of the release's volumes on a node, or None.
         stranded: those volumes and their claims as kubectl names them, if the node no longer exists.
-        candidates: without a place, the nodes that could hold the volumes.
+        candidates: without a place or without claims, the nodes that could hold the volumes.
         unsaved: `read_contents` of a CouchDB that has no claim.
     """
     volumes = installed_volumes(release)
@@ -43,7 +43,7 @@ def read_storage(release: Release) -> dict[str, Any]:
     is_stranded = place is not None and release.get(f"/api/v1/nodes/{place['node']}") is None
     claims = release.select("persistentvolumeclaims", f"release={release.name}")
     classes = sorted({claim["spec"].get("storageClassName") or "" for claim in claims})
-    may_need_node = place is None and classes in ([], [NODE_CLASS])
+    may_need_node = not classes or (place is None and classes == [NODE_CLASS])
     couchdb = [
         pod
         for pod in release.select("pods", f"name={release.name}-{COUCHDB}")
@@ -104,9 +104,13 @@ def storage_plan(facts: Facts, given: Mapping[str, Any]) -> dict[str, Any]:
     values = merged(persistence_values(given["persistence"], given["storage_class"]), {"k8s": given["k8s"]})
     problems = list(_unsaved_problems(facts["unsaved"], given)) if values["k8s"]["persistence"]["enabled"] else []
     plan = {"problems": problems, "place": None, "chart_values": {}, "objects": [], "record": given["record"]}
+    directory = directory_of(given["key"], given["namespace"], given["release"])
+    if facts["place"] and facts["place"]["directory"] != directory and not facts["classes"]:
+        # PersistentVolumes outlive their namespace, so these are those of an earlier deployment
+        facts = {**facts, "place": None, "stranded": []}
     if not uses_node(facts, values, given["on_aws"]):
         return plan
-    place = facts["place"] or _new_place(facts, given)
+    place = facts["place"] or _new_place(facts, given["affinity"], directory)
     if place is None:
         problems.append(
             "No x86-64 Kubernetes node is ready, schedulable and untainted, expected one for OpenWhisk's volumes: "
@@ -131,15 +135,13 @@ def storage_plan(facts: Facts, given: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _new_place(facts: Facts, given: Mapping[str, Any]) -> dict[str, str] | None:
+def _new_place(facts: Facts, affinity: Mapping[str, str], directory: str) -> dict[str, str] | None:
     """Take the first candidate, but prefer a core node, and avoid an invoker's."""
-    affinity = given["affinity"]
     usable = [node for node in facts["candidates"] if node["taint"] in ("", affinity["coreNodeLabel"])]
     if not usable:
         return None
     ranks = {affinity["coreNodeLabel"]: -1, affinity["invokerNodeLabel"]: 1}
     best = min(usable, key=lambda node: ranks.get(node["role"], 0))
-    directory = directory_of(given["key"], given["namespace"], given["release"])
     return {"node": best["node"], "hostname": best["hostname"], "directory": directory}
 
 

@@ -169,6 +169,15 @@ def test_a_node_that_has_left_is_named_with_its_volumes():
     assert "node2" in problem and "pvc/owdev-couchdb-pvc pv/openwhisk.owdev-couchdb-pvc " in problem
 
 
+@pytest.mark.parametrize("nodes", [[node(1), node(2)], [node(1)]])
+def test_the_directory_that_another_deployment_has_left_is_not_used(nodes):
+    cluster, first = installed()
+    cluster.objects["persistentvolumeclaims"] = []  # as after the deletion of the namespace
+    assert plan_of(cluster)["place"] == first["place"]
+    cluster.objects[NODES] = nodes
+    assert plan_of(cluster, key="another") == plan_of(Cluster(nodes), key="another")
+
+
 def test_only_our_volumes_without_a_claim_are_recreated():
     cluster, plan = installed()
     (ours,) = cluster.objects[VOLUMES]
