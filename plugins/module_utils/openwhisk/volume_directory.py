@@ -17,7 +17,16 @@ _DIGITS = 16
 _NAME = "volumes"
 # The files hold API keys, and the images make them readable for everyone
 _PROTECT = 'mkdir -p "$1/$2" && chmod 700 "$1/$2"'
-_DELETE = 'rm -rf "$1/$2"'
+# Deletes only what has the name of one of the chart's claims. A link stays, because it leads to data that stays
+_DELETE = """
+test ! -L "$1/$2" || exit 1
+test -e "$1/$2" || exit 0
+cd "$1/$2" || exit 1
+for volume in "$3"-*-pvc "$3"-*-pvc-data "$3"-*-pvc-datalog "$3"-*-pvc*-"$3"-*-[0-9]; do
+    test -L "$volume" || rm -rf "$volume"
+done
+cd .. && rmdir "$2"
+"""
 
 
 def directory_of(key: str, namespace: str, release: str) -> str:
@@ -43,15 +52,16 @@ def protection_job(keeper: Object, release: str, place: Mapping[str, str]) -> di
 
 def remove_directory(release: Release, keeper: Object, place: Mapping[str, str], timeout: float) -> str:
     """Delete the `directory` of a place on its `node`. Return why it is still there, or an empty string."""
-    pods = {place["node"]: _pod(keeper, place, _DELETE)}
-    return run_removals(release, f"remove-{_NAME}", pods, timeout).get(place["node"], "")
+    pods = {place["node"]: _pod(keeper, place, _DELETE, release.name)}
+    failure = run_removals(release, f"remove-{_NAME}", pods, timeout).get(place["node"], "")
+    return failure and f"{failure} (a link, a mount point and files of your own also keep the directory)"
 
 
-def _pod(keeper: Object, place: Mapping[str, str], script: str) -> dict[str, Any]:
+def _pod(keeper: Object, place: Mapping[str, str], script: str, *arguments: str) -> dict[str, Any]:
     security = keeper["spec"]["template"]["spec"]["containers"][0]["securityContext"]
     container = {
         "name": _NAME,
-        "command": ["sh", "-c", script, _NAME, _PARENT, place["directory"].rpartition("/")[2]],
+        "command": ["sh", "-c", script, _NAME, _PARENT, place["directory"].rpartition("/")[2], *arguments],
         # The files belong to the users of the images
         "securityContext": {**security, "capabilities": {"drop": ["ALL"], "add": ["DAC_OVERRIDE"]}},
         "volumeMounts": [{"name": _NAME, "mountPath": _PARENT}],

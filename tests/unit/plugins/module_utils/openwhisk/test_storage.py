@@ -29,6 +29,13 @@ from tests.unit.plugins.module_utils.openwhisk.test_queue import render, values_
 NODES, CLASSES = "/api/v1/nodes", "/apis/storage.k8s.io/v1/storageclasses"
 DEFAULT = {"metadata": {"name": "local-path", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}
 KEEPER = log_keeper(settings(image_registry="", image_digests={}), "", 1, {})
+CLAIMS = (
+    "owdev-couchdb-pvc",
+    "owdev-kafka-pvc-owdev-kafka-0",
+    "owdev-zookeeper-pvc-data",
+    "owdev-zookeeper-pvc-datalog",
+    "owdev-zookeeper-pvc-datalog-owdev-zookeeper-2",
+)
 CHART_DATA = {
     "_all_dbs": ["_users", "ow_kube_couchdb_initialized_marker", "test_activations", "test_subjects", "test_whisks"],
     "test_whisks": ["_design/whisks", "whisk.system/invokerHealthTestAction0", "whisk.system/namenode10"],
@@ -64,8 +71,9 @@ class Cluster(SimpleNamespace):
         parent.mkdir(parents=True, exist_ok=True)
         (mount,) = container["volumeMounts"]
         assert container["command"][4] == mount["mountPath"]
-        subprocess.run([*container["command"][:4], parent, *container["command"][5:]], check=True)
-        pod = {**item, "metadata": {"name": f"pod{len(self.select(path, ''))}"}, "status": {"phase": "Succeeded"}}
+        done = subprocess.run([*container["command"][:4], parent, *container["command"][5:]], check=False)
+        status = {"phase": "Failed" if done.returncode else "Succeeded"}
+        pod = {**item, "metadata": {"name": f"pod{len(self.select(path, ''))}"}, "status": status}
         self.objects.setdefault(path, []).append(pod)
         return pod
 
@@ -239,7 +247,9 @@ def stored(tmp_path):
     (job,) = plan["objects"]
     cluster.delete("pods", cluster.create("pods", job["spec"]["template"]))
     (directory,) = tmp_path.glob("node2/var/lib/*")
-    (directory / "database").touch()
+    for name in CLAIMS:
+        (directory / name).mkdir()
+        (directory / name / "data").touch()
     return cluster, json.loads(plan["record"]), directory
 
 
@@ -256,10 +266,29 @@ def test_the_teardown_deletes_the_recorded_directory_and_no_other(stored):
     other = directory.with_name(plan_of(cluster, key="another")["place"]["directory"].rpartition("/")[2])
     other.mkdir()
     (other / "database").touch()
-    (directory / "link").symlink_to(other)
+    (directory / CLAIMS[0] / "link").symlink_to(other)
     assert directory.name in str(remove(cluster, record, check_mode=True).removed) and directory.exists()
     assert remove(cluster, record).volumes == []
     assert sorted(directory.parent.rglob("*")) == [other, other / "database"]
+    assert remove(cluster, record).remaining == []
+
+
+@pytest.mark.parametrize("name", ["notes", ".notes", "owdev-couchdb-pvc.bak", "owdev-couchdb-pvc-2027-01-1"])
+def test_a_users_file_beside_the_volumes_stays(stored, name):
+    cluster, record, directory = stored
+    (directory / name).touch()
+    assert directory.name in str(remove(cluster, record).remaining)
+    assert list(directory.iterdir()) == [directory / name]
+
+
+@pytest.mark.parametrize("name", ["", CLAIMS[0]])
+def test_volumes_that_were_moved_keep_their_link_and_are_named(stored, name):
+    cluster, record, directory = stored
+    link = directory / name
+    link.symlink_to(link.rename(cluster.root / "disk"))
+    result = remove(cluster, record)
+    assert (result.removed, result.volumes) == ([], record["volumes"])
+    assert (directory / CLAIMS[0] / "data").exists()
 
 
 @pytest.mark.parametrize("nodes", [[node(2, ready=False)], [node(1)]])
