@@ -17,6 +17,7 @@ _ACTIONS = "whisks"
 # Documents that OpenWhisk writes by itself
 _GENERATED = ("_design/", "whisk.system/invokerHealthTestAction")
 _SUBJECTS, _ACTIVATIONS = "subjects", "activations"
+_REPLICATIONS = "_replicator"
 _CHART_SUBJECTS = ("guest", "whisk.system")
 # An interrupted run of whisk_probe leaves it
 _TEST_ACTION = "whisk.system/lambdafs-probe"
@@ -38,8 +39,11 @@ def state_of(databases: Sequence[str], documents: Callable[[str], Iterable[str]]
 
 
 def contents_of(get: Get) -> Iterator[str]:
-    """Yield the entities, subjects, keys and databases that neither the chart nor OpenWhisk itself has created."""
-    for database in get("_all_dbs"):
+    """Yield the entities, subjects, keys, replications and databases that neither the chart nor OpenWhisk created."""
+    databases = get("_all_dbs")
+    # OpenWhisk's databases share a prefix
+    activations = [name.removesuffix(_ACTIONS) + _ACTIVATIONS for name in databases if name.endswith(_ACTIONS)]
+    for database in databases:
         if database.endswith((_ACTIONS, _SUBJECTS)):
             for name in _documents(get, database):
                 if database.endswith(_SUBJECTS) and name in _CHART_SUBJECTS:
@@ -47,7 +51,10 @@ def contents_of(get: Get) -> Iterator[str]:
                     yield from (f"the key of {namespace}" for namespace in namespaces if namespace != name)
                 elif not name.startswith(_GENERATED) and name != _TEST_ACTION:
                     yield name if database.endswith(_ACTIONS) else f"the subject {name}"
-        elif not (database.startswith("_") or database.endswith(_ACTIVATIONS) or database == _MARKER):
+        elif database == _REPLICATIONS:
+            names = _documents(get, database)
+            yield from (f"the replication {name}" for name in names if not name.startswith(_GENERATED))
+        elif not (database.startswith("_") or database in (*activations, _MARKER)):
             yield f"the database {database}"
 
 

@@ -37,7 +37,15 @@ CLAIMS = (
     "owdev-zookeeper-pvc-datalog-owdev-zookeeper-2",
 )
 CHART_DATA = {
-    "_all_dbs": ["_users", "ow_kube_couchdb_initialized_marker", "test_activations", "test_subjects", "test_whisks"],
+    "_all_dbs": [
+        "_replicator",
+        "_users",
+        "ow_kube_couchdb_initialized_marker",
+        "test_activations",
+        "test_subjects",
+        "test_whisks",
+    ],
+    "_replicator": ["_design/_replicator"],
     "test_whisks": ["_design/whisks", "whisk.system/invokerHealthTestAction0", "whisk.system/namenode10"],
     "test_subjects": ["_design/subjects", "guest", "whisk.system"],
     "test_subjects/guest": ["guest"],
@@ -225,6 +233,8 @@ def test_a_database_that_a_run_restores_gets_a_volume(data):
         ("test_subjects", "alice"),
         ("test_subjects/guest", "course"),
         ("_all_dbs", "notes"),
+        ("_all_dbs", "saved_activations"),
+        ("_replicator", "nightly-copy"),
     ],
 )
 def test_a_database_with_anything_of_a_user_is_not_emptied(path, name):
