@@ -68,8 +68,15 @@ class FirewallHost:
         return [name for name, is_foreign in parts.items() if is_foreign]
 
     def checked_servers(self) -> set[str]:
-        """The units that systemd starts only if CHECK_UNIT succeeds."""
-        return {link.parent.stem for link in (self.root / UNIT_DIR[1:]).glob(f"*.requires/{CHECK_UNIT}")}
+        """The deployment's units that systemd starts only if CHECK_UNIT succeeds."""
+        return {server for server in SIGNATURES if self._check_link(server).is_symlink()}
+
+    def remove_checks(self, servers: Collection[str]) -> None:
+        """Let these `checked_servers` start without CHECK_UNIT. `systemctl disable` would remove a user's links too."""
+        for link in map(self._check_link, servers):
+            link.unlink()
+            if not any(link.parent.iterdir()):
+                link.parent.rmdir()
 
     def wanted(self, given: Table, shared_ports: Collection[int], kept: Collection[str]) -> Table:
         """The table to load.
@@ -136,6 +143,9 @@ class FirewallHost:
                 f"The firewall of {self.name} has refused {refused} within the last hour. To admit an address, add it "
                 "to lambdafs_operator_cidrs and run site.yml"
             )
+
+    def _check_link(self, server: str) -> Path:
+        return self.root / UNIT_DIR[1:] / f"{server}.requires" / CHECK_UNIT
 
     @cached_property
     def _sockets(self) -> list[_Socket]:

@@ -47,9 +47,8 @@ class Firewall:
         servers = set(self._options["servers"])
         changed = bool(diff) or not is_current or self._host.checked_servers() != servers
         if changed and not self._module.check_mode:
-            # Both also reload systemd's units. The second replaces the links in the servers' .requires directories
-            self._systemctl("enable", FIREWALL_UNIT)
-            self._systemctl("reenable" if servers else "disable", CHECK_UNIT)
+            self._host.remove_checks(self._host.checked_servers() - servers)
+            self._systemctl("enable", FIREWALL_UNIT, *([CHECK_UNIT] if servers else []))  # also reloads systemd's units
             self._restart()
         return {
             "changed": changed,

@@ -288,3 +288,17 @@ def test_refused_addresses_are_named_unless_they_are_members_by_now(machine):
     assert list(machine.host.refusal_warnings(GIVEN, GIVEN.text)) == []
     (warning,) = machine.host.refusal_warnings(GIVEN, "10.42.0.7 . 2181, 10.42.0.7 . 7000")
     assert "refused 10.42.0.7 (port 7000) within" in warning
+
+
+def test_only_the_links_of_former_servers_are_removed(tmp_path):
+    directory = tmp_path / units.UNIT_DIR[1:]
+    links = [directory / f"{name}.service.requires" / units.CHECK_UNIT for name in ("mine", "ndb-sql", "zookeeper")]
+    links += [directory / "ndb-mgmd.service.requires" / name for name in ("disk.mount", units.CHECK_UNIT)]
+    for link in links:
+        link.parent.mkdir(parents=True, exist_ok=True)
+        link.symlink_to(f"{units.UNIT_DIR}/{link.name}")
+    host = FirewallHost("a", tmp_path)
+    assert host.checked_servers() == {"ndb-mgmd.service", "ndb-sql.service", "zookeeper.service"}
+    host.remove_checks({"ndb-mgmd.service", "zookeeper.service"})
+    kept = [links[0], links[1], links[3]]
+    assert set(directory.rglob("*")) == {*kept, *(link.parent for link in kept)}
