@@ -59,9 +59,8 @@ class FirewallHost:
 
     def foreign_parts(self, listing: str) -> list[str]:
         """The files and the loaded table that have the firewall's names, but that the deployment did not write."""
-        units = {file: read_text(self.root / file[1:]) for file in (UNIT_FILE, CHECK_FILE)}
         parts = {
-            **{file: text and SIGNATURES[Path(file).name] not in text for file, text in units.items()},
+            **{file: _is_foreign_unit(self.root / file[1:]) for file in (UNIT_FILE, CHECK_FILE)},
             TABLE_FILE: self.text and not is_ours(self.text),
             f"table {TABLE}": listing and not is_ours(listing) and not is_ours(self.text),
         }
@@ -173,6 +172,12 @@ def _endpoint(text: str) -> tuple[str, int]:
     address = ip_address(b"".join(struct.pack("=I", int(word, 16)) for word in re.findall(".{8}", digits)))
     mapped = address.ipv4_mapped if isinstance(address, IPv6Address) else None
     return str(mapped or address), int(port, 16)
+
+
+def _is_foreign_unit(path: Path) -> bool:
+    """A masked unit is a link without text."""
+    text = read_text(path) or ""
+    return (bool(text) or path.is_symlink()) and SIGNATURES[path.name] not in text
 
 
 def _outside(table: Table, ports: Mapping[str, Collection[int]]) -> str:

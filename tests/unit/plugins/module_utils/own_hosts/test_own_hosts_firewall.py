@@ -302,3 +302,10 @@ def test_only_the_links_of_former_servers_are_removed(tmp_path):
     host.remove_checks({"ndb-mgmd.service", "zookeeper.service"})
     kept = [links[0], links[1], links[3]]
     assert set(directory.rglob("*")) == {*kept, *(link.parent for link in kept)}
+
+
+@pytest.mark.parametrize("file", [UNIT_FILE, CHECK_FILE])
+def test_a_masked_unit_is_the_users(tmp_path, file):
+    (tmp_path / file[1:]).parent.mkdir(parents=True)
+    (tmp_path / file[1:]).symlink_to("/dev/null")
+    assert FirewallHost("a", tmp_path).foreign_parts("") == [file]
