@@ -42,7 +42,7 @@ class Replacement:
     kind: str
     name: str
     keep_pods: bool
-    """Whether its pods and their volumes are kept and adopted by the new object."""
+    """Whether its pods are kept and adopted by the new object."""
 
 
 def parse(manifest: str) -> list[Manifest]:
@@ -70,12 +70,18 @@ def replacements(before: str, after: str) -> list[Replacement]:
         if old is None or new is None:
             continue
         if kind in CHANGEABLE and _fixed(old, CHANGEABLE[kind]) != _fixed(new, CHANGEABLE[kind]):
-            found.append(Replacement(kind, name, keep_pods=kind == "StatefulSet"))
+            # A StatefulSet never replaces an adopted pod that lacks one of its volumes
+            keep_pods = kind == "StatefulSet" and _claim_templates(new) <= _claim_templates(old)
+            found.append(Replacement(kind, name, keep_pods))
         elif (kind in SELECTING_KINDS and old.get("selector") != new.get("selector")) or (
             kind == "Service" and {_scheme(live[kind, name]), _scheme(document)} == {"internal", "internet-facing"}
         ):
             found.append(Replacement(kind, name, keep_pods=False))
     return found
+
+
+def _claim_templates(spec: Manifest) -> set[str]:
+    return {template["metadata"]["name"] for template in spec.get("volumeClaimTemplates") or []}
 
 
 def is_internal(annotations: Mapping[str, Any]) -> bool:

@@ -26,9 +26,15 @@ def manifest(kind: str, spec: dict[str, Any], name: str = "owdev-it") -> str:
         ("StatefulSet", {"replicas": 1, "template": 1}, {"replicas": 2, "template": 2}, []),
         (
             "StatefulSet",
-            {"volumeClaimTemplates": [1]},
-            {"volumeClaimTemplates": [2]},
+            {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": 1}]},
+            {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": 2}]},
             [Replacement("StatefulSet", "owdev-it", keep_pods=True)],
+        ),
+        (
+            "StatefulSet",
+            {},
+            {"volumeClaimTemplates": [{"metadata": {"name": "data"}}]},
+            [Replacement("StatefulSet", "owdev-it", keep_pods=False)],
         ),
         ("Deployment", {"selector": 1, "replicas": 1}, {"selector": 1, "replicas": 3}, []),
         ("Deployment", {"selector": 1}, {"selector": 2}, [Replacement("Deployment", "owdev-it", keep_pods=False)]),
