@@ -35,7 +35,7 @@ def test_an_unreadable_file_is_reported(files, tmp_path):
         default_region(files)
 
 
-@pytest.mark.parametrize("setting", ["backup_location", "lambdafs_state_dir", "lambdafs_ssh_private_key_file"])
+@pytest.mark.parametrize("setting", ["__backup_location", "lambdafs_state_dir", "lambdafs_ssh_private_key_file"])
 def test_paths_are_in_the_home_directory_of_the_account_without_the_variable(monkeypatch, setting):
     monkeypatch.delenv("HOME", raising=False)
     monkeypatch.delenv("LAMBDAFS_STATE_DIR", raising=False)

@@ -29,7 +29,7 @@ from tests.unit.plugins.module_utils.own_teardown.sql_keys import generated_by_m
 from tests.unit.roles.role_templates import content_of, on_server
 
 MARK = "lambdafs 0123\n"
-BLANK_DISK = {"device": "/dev/sdb", "mount": [], "volume_missing": False}
+BLANK_DISK = {"device": "/dev/sdb", "mount": [], "has_data": False, "volume_missing": False}
 NDB = "mysql-cluster-8.4.7"
 HADOOP = "opt/hadoop-lambdafs-0123456789ab"
 OF_THE_SYSTEM = (
