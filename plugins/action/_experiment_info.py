@@ -13,7 +13,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.benchmark.rate_limiter import UNTHROTTLED
 from ..module_utils.common.advice import file_advice
-from ..module_utils.experiment.builds import build_warnings, register_builds
+from ..module_utils.experiment.builds import build_warnings, register_builds, register_variants
 from ..module_utils.experiment.capacity import peak_inodes
 from ..module_utils.experiment.directory import DEFINITION, read_definition
 from ..module_utils.experiment.earlier_formats import earlier_folder, has_earlier_format, has_earlier_mix
@@ -32,7 +32,19 @@ from ..module_utils.experiment.matching import check_throughputs
 from ..module_utils.experiment.notices import moved_notices, stored_notices
 from ..module_utils.experiment.plan import estimate, paths_of, plan_of
 from ..module_utils.experiment.results import read_results
+from ..module_utils.experiment.variant_files import identified, located, with_checksums
 from ..module_utils.file_system.hadoop_properties import WRITE_ONLY_DEPLOYMENTS
+from ..module_utils.software.tags import decode
+
+
+def _variant_files(definition: dict[str, Any], file: Path, given: dict[str, Any]) -> dict[str, Any]:
+    """Only the first call with the deployed builds reads the files, so rebuilding a jar does not affect this run."""
+    if given["variants"]:
+        return dict(given["variants"])
+    variants = located(definition, file)
+    if variants and given["build_label"]:
+        raise ExperimentError([f"experiment_build is set, expected the variants in {file} to name the builds: omit it"])
+    return identified(variants, definition["systems"], decode(given["software_tags"])) if given["builds"] else {}
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -52,6 +64,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "deployment": {"type": "dict", "required": True},
                 "builds": {"type": "dict", "default": {}},
                 "build_label": {"type": "str", "default": ""},
+                "variants": {"type": "dict", "default": {}},
+                "software_tags": {"type": "dict", "default": {}},
                 "write_only_deployments": {"type": "int", "default": WRITE_ONLY_DEPLOYMENTS},
                 "clients": {"type": "dict", "default": {}},
                 "hourly_prices": {"type": "dict", "default": {}},
@@ -67,6 +81,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             directory = Path(given["folder"]) / definition["name"]
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
+            variants = _variant_files(definition, file, given)
+            definition = with_checksums(definition, variants)
+            definition |= register_variants(definition, variants)
             earlier = has_earlier_format(stored) or has_earlier_mix(stored, definition)
             results = [] if earlier else read_results(directory)
             check_throughputs(definition, results)
@@ -101,6 +118,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "file": str(file),
             "repeated_file": repeated_file(content, str(file), definition["name"]),
             "definition": definition,
+            "variants": variants,
             "folder": str(directory),
             "earlier_format": earlier,
             "earlier_folder": str(earlier_folder(directory)),

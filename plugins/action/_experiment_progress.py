@@ -13,7 +13,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.experiment.directory import read_definition
 from ..module_utils.experiment.file import ExperimentError
-from ..module_utils.experiment.progress import cost_so_far, progress
+from ..module_utils.experiment.progress import announcement, cost_so_far, point_announcement, progress
 from ..module_utils.experiment.results import read_results
 
 
@@ -29,17 +29,28 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         _validation, given = self.validate_argument_spec(
             {
                 "folder": {"type": "path", "required": True},
-                "run": {"type": "dict", "required": True},
+                "starts": {"type": "dict"},
+                "point": {"type": "dict"},
+                "scaled": {"type": "dict", "default": {}},
+                "run": {"type": "dict"},
                 "error": {"type": "str", "default": ""},
-                "sizes": {"type": "list", "elements": "list", "required": True},
+                "sizes": {"type": "list", "elements": "list"},
                 "prices": {"type": "dict", "default": {}},
-            }
+            },
+            required_one_of=[["starts", "point", "run"]],
+            required_by={"run": "sizes"},
         )
         directory, history = Path(given["folder"]), given["sizes"]
         try:
             definition, results = read_definition(directory), read_results(directory)
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
+        if given["point"]:
+            Display().display(point_announcement(definition, given["point"], given["scaled"]))
+        if given["starts"]:
+            Display().display(announcement(definition, results, given["starts"]))
+        if not given["run"]:
+            return result | {"changed": False}
         line, left = progress(definition, results, given["run"], " ".join(given["error"].split()), history[0][1])
         if given["prices"]:
             line += f"; ${cost_so_far(history, given['prices'], time()):.2f} so far"

@@ -59,6 +59,7 @@ from ..module_utils.experiment.capacity import experiment_group_sizes, memory_ve
 from ..module_utils.experiment.forecast import experiment_forecast
 from ..module_utils.experiment.lost_vms import compare_vms
 from ..module_utils.experiment.tuning import deployment_tuning
+from ..module_utils.experiment.variant_files import applied_variant
 from ..module_utils.file_system.configuration_files import hadoop_drift, hadoop_files
 from ..module_utils.file_system.driver_plan import driver_steps
 from ..module_utils.file_system.jar_source import jar_source
@@ -169,6 +170,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     address_in,
     alternative_names,
     apparmor_rules,
+    applied_variant,
     archive_name,
     as_dict,
     as_list,

@@ -34,6 +34,14 @@ options:
     description: A name for those of O(builds) that the experiment has not named yet.
     type: str
     default: ""
+  variants:
+    description: The result of the same name of an earlier call in this run. Without it, the variants' files are read.
+    type: dict
+    default: {}
+  software_tags:
+    description: The deployment's record of its software, with which the variants' bundles are compared.
+    type: dict
+    default: {}
   write_only_deployments:
     description: Number of λFS's write-only deployments, for an experiment that varies the number of deployments.
     type: int
@@ -57,6 +65,7 @@ EXAMPLES = "\n# Internal\n"
 #   repeated_file: The content of `file` as YAML with the key `name`, so that a copy may have any file name.
 #   figure_problem: Why no figure can be drawn, or an empty string.
 #   definition: The experiment with a value for every key, `deployment`, and all `builds` that it has measured.
+#   variants (with `builds`): The files of each variant, as `identified` describes them.
 #   folder: The experiment's own directory.
 #   earlier_format: Whether the directory has results of a version that measured with other settings. They do not count
 #     as done, and the directory has to be moved before the experiment runs.

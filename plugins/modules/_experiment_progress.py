@@ -6,18 +6,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _experiment_progress
-short_description: Internal. Print the result of a run and the progress of its experiment
+short_description: Internal. Print what an experiment does next, or the result of a run
 description:
-  - The line has the time left, if it can be forecast.
+  - The line for a result has the time left, if it can be forecast.
 options:
   folder:
     description: The experiment's directory.
     type: path
     required: true
+  point:
+    description: The point of the plan for which the deployment changes next.
+    type: dict
+  scaled:
+    description: The new sizes of the inventory groups that are scaled for O(point).
+    type: dict
+    default: {}
+  starts:
+    description: The run that starts, as an entry of the plan.
+    type: dict
   run:
     description: The run that has ended, as an entry of the plan.
     type: dict
-    required: true
   error:
     description: Why the run has no result.
     type: str
@@ -26,7 +35,6 @@ options:
     description: Pairs of a Unix time and the sizes of the inventory groups from then on, beginning with the plan's.
     type: list
     elements: list
-    required: true
   prices:
     description:
       - The hourly prices of the C(deployment) with its first sizes, and of one VM of each group.
@@ -42,4 +50,4 @@ extends_documentation_fragment:
 EXAMPLES = "\n# Internal\n"
 
 # The result:
-#   left: The number of runs that have no result yet.
+#   left (with `run`): The number of runs that have no result yet.

@@ -4,6 +4,7 @@
 
 A definition has `builds`, each with its `platform`, `label` and `parts` by its ID, and `deployed`, the ID of each
 platform's current build. Runs carry that ID in their labels, except those of releases before 0.3.0.
+The series of a variant is a build too: the deployed one with that variant's changes.
 """
 
 from __future__ import annotations
@@ -13,11 +14,14 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .earlier_formats import unlabeled_build
-from .file import ExperimentError
+from .file import PLATFORMS, ExperimentError
 from .results import key_of
+from .variants import JAR, SETTINGS, SOFTWARE, VARIANT_BUILDS, series_of
 
 # The label of the build that others are compared with
 BASELINE = "baseline"
+# The key of a variant's build that says whether it is the first variant
+IS_BASELINE = "is_baseline"
 _ID_LENGTH = 12
 _MAX_LABEL_LENGTH = 60
 
@@ -58,6 +62,34 @@ def register_builds(known: Mapping[str, Any], found: Mapping[str, Any], label: s
     return {"builds": builds, "deployed": deployed}
 
 
+def register_variants(definition: Mapping[str, Any], files: Mapping[str, Any]) -> dict[str, Any]:
+    """Return `builds` and `variant_builds` of a definition that has its deployed builds.
+
+    The file says which variants are measured, so the builds of others are dropped. A system's only series has no label.
+
+    Args:
+        files: what `identified` returns for its variants.
+    """
+    known = definition["builds"]
+    builds = {name: build for name, build in known.items() if IS_BASELINE not in build}
+    ids: dict[str, dict[str, str]] = {}
+    for system in definition["systems"] if files else ():
+        platform, series = PLATFORMS[system], series_of(definition, system)
+        if not (deployed := definition["deployed"].get(platform)):
+            continue
+        for index, (name, changes) in enumerate(series.items()):
+            label = name if len(series) > 1 else ""
+            own = {key: value for key, value in changes.items() if key not in (JAR, SOFTWARE)}
+            replaced = files[name]["parts"] if changes.keys() & {JAR, SOFTWARE} else {}
+            parts = {**known[deployed]["parts"], **replaced, "variant": {"name": label, **own}}
+            is_deployed = not label and changes.keys() <= {SETTINGS}
+            build = ids.setdefault(system, {})[name] = deployed if is_deployed else _build_id(platform, parts)
+            if not is_deployed:
+                stored = {"platform": platform, "label": label, **known.get(build, {})}
+                builds[build] = stored | {"parts": parts, IS_BASELINE: not index}
+    return {"builds": builds, **({VARIANT_BUILDS: ids} if ids else {})}
+
+
 def _build_id(platform: str, parts: Mapping[str, Any]) -> str:
     # Hadoop's checksum covers the libraries, which the builds of release 0.3.0 do not list
     identifying = {name: part for name, part in parts.items() if name not in ("libraries", "shaded")}
@@ -86,7 +118,8 @@ def build_caveat(builds: Mapping[str, Any], build: str) -> str:
 
 def build_warnings(definition: Mapping[str, Any]) -> Iterator[str]:
     """Why the deployed NameNodes may not run what the build's name suggests."""
-    for build in definition["deployed"].values():
+    variants = (build for own in definition.get(VARIANT_BUILDS, {}).values() for build in own.values())
+    for build in dict.fromkeys([*definition["deployed"].values(), *variants]):
         if caveat := build_caveat(definition["builds"], build):
             yield f"{caveat} To measure those changes, put the jars into a new image in eks_openwhisk_runtimes"
 

@@ -112,6 +112,7 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     if any(row.build.startswith(UNKNOWN) for row in rows):
         yield "Runs of an unknown build may mix builds, and their namespace grew from run to run."
     yield from dict.fromkeys(row.build_caveat for row in rows if row.build_caveat)
+    yield from _load_notes(rows)
     sizes = {row.namespace_inodes for row in rows if row.namespace_inodes is not None}
     if len(sizes) > 1:
         yield f"The namespace differed between runs: {min(sizes):,} to {max(sizes):,} inodes."
@@ -135,6 +136,17 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield f"The mixed workload differed between runs: {mixes[0]:g}% to {mixes[-1]:g}% writes."
     if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):
         yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled."
+
+
+def _load_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """A note for each variant whose clients did something else than the baseline's."""
+    differences: dict[str, dict[str, None]] = {}
+    for row in rows:
+        other = (aspect for aspect, value in (row.baseline_load or {}).items() if row.setup.load.get(aspect) != value)
+        differences.setdefault(row.build_label, {}).update(dict.fromkeys(other))
+    for label, aspects in differences.items():
+        if aspects:
+            yield f"The variant {label} differs from the baseline in its load: {', '.join(aspects)}."
 
 
 def missing_notes(rows: Sequence[Row]) -> Iterator[str]:

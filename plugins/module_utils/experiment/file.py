@@ -38,6 +38,7 @@ from .axis import (
     reported_value,
 )
 from .properties import is_property, property_problem
+from .variants import VARIANTS, variant_form_problems, variant_problems, variants_of, with_settings
 
 # System of an experiment: the file system whose VMs and utility it runs on
 PLATFORMS: Mapping[str, str] = {LAMBDAFS: LAMBDAFS, HOPSFS: HOPSFS, HOPSFS_CACHE: HOPSFS}
@@ -45,6 +46,8 @@ PLATFORMS: Mapping[str, str] = {LAMBDAFS: LAMBDAFS, HOPSFS: HOPSFS, HOPSFS_CACHE
 FORMAT = 3
 # A key that definitions up to release 0.8.0 lack: their runs without a warm-up inherited the NameNodes of the last run
 RESTARTS = "restarts"
+# A key that definitions up to release 0.10.0 lack: repetitions with a warm-up shared their NameNodes
+OWN_STARTS = "own_starts"
 MAX_BYTES = 65_536
 # The directory of the results with what repeats the experiment, and its copy of the file
 REPEAT, REPEATED_FILE = "repeat", "experiment.yml"
@@ -62,6 +65,7 @@ KEYS = (
     "operations",
     "clients",
     "axis",
+    VARIANTS,
     DEPLOYMENTS,
     *NUMBERS,
     "settings",
@@ -151,10 +155,12 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
     definition = {
         "format": FORMAT,
         RESTARTS: True,
+        OWN_STARTS: True,
         "name": given.get("name", Path(file_name).stem),
         "systems": listed(given.get("systems", list(SYSTEMS))),
-        "clients": sorted(listed(given["clients"])),
+        "clients": sorted(listed(given.get("clients", 0))),
         "axis": axis,
+        **({VARIANTS: variants_of(given[VARIANTS])} if VARIANTS in given else {}),
         "namenode_deployments": axis.get(DEPLOYMENTS, []),
         **{key: given.get(key, default) for key, (default, _least) in NUMBERS.items()},
         "operations": {name: settings_of(name, {**common, **(own or {})}) for name, own in operations.items()},
@@ -261,8 +267,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
     for key in given:
         if key not in KEYS:
             yield f"key {key!r} is unknown, expected some of {', '.join(KEYS)}: correct it"
-    for key in ("operations", "clients"):
-        if not given.get(key) and given.get(key) != 0:
+    for key, value in {"operations": given.get("operations"), "clients": given.get("clients", 0)}.items():
+        if not value and value != 0:
             yield f"{key} is missing or empty, expected at least one: add it"
     for key, (default, least) in NUMBERS.items():
         if not is_number(given.get(key, default), least):
@@ -275,6 +281,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
             yield f"{key} is {sizes}, expected each number once: remove the duplicates"
     if "axis" in given:
         yield from _axis_form_problems(given)
+    if VARIANTS in given:
+        yield from variant_form_problems(given[VARIANTS])
     if "paper_figure" in given and not (is_number(figure := given["paper_figure"], 0) and figure in _PAPER_FIGURES):
         yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
     if not isinstance(scale_out := given.get(SCALE_OUT, False), bool):
@@ -343,17 +351,19 @@ def value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     name = definition["name"]
     if not NAME.fullmatch(name):  # that of the file
         yield f"the file's name gives the experiment the name {name!r}, expected letters and digits: add the key name"
-    sizes = len(definition["clients"]) * max(len(axis_of(definition)[1]), 1)
+    variants = list(definition.get(VARIANTS, {"": {}}).values())
+    sizes = len(definition["clients"]) * max(len(axis_of(definition)[1]), 1) * len(variants)
     points = len(definition["systems"]) * len(definition["operations"]) * sizes
-    runs = points * (definition["repetitions"] + definition["warmups"])
+    runs = points * definition["repetitions"] * (1 + definition["warmups"])
     if runs > _MAX_RUNS:
         yield f"the experiment has too many runs, expected at most {_MAX_RUNS}: lower repetitions, warmups or clients"
         return
     yield from _axis_problems(definition)
-    variants = [point for _value, point in points_of(definition)]
+    yield from variant_problems(definition)
+    measured = [with_settings(point, variant) for _value, point in points_of(definition) for variant in variants]
     operation_problems = dict.fromkeys(
         f"operations.{operation}: {problem.replace('benchmark_', '')}"
-        for point in variants
+        for point in measured
         for operation, settings in point["operations"].items()
         for system in definition["systems"]
         # The paths come from the preparation
@@ -373,7 +383,7 @@ def value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     if _GLOB.search(root := str(prepare["subtree_root"])):
         yield f"prepare: subtree_root is {root!r}, expected a path without wildcards, '.' and '..': correct it"
     if not found and not operation_problems:
-        yield from dict.fromkeys(problem for point in variants for problem in path_problems(point))
+        yield from dict.fromkeys(problem for point in measured for problem in path_problems(point))
 
 
 def _axis_problems(definition: Mapping[str, Any]) -> Iterator[str]:

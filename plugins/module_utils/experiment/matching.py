@@ -65,8 +65,10 @@ def matches_of(definition: Definition, results: Sequence[Result]) -> Iterator[Ma
         if result.problems:
             invalid.setdefault(key_across_series(result.manifest.get("labels") or {}), []).append(result)
     stored = (result.manifest["labels"]["repetition"] for result in valid_measurements(results))
+    planned: dict[str, Run] = {}  # variants with the same settings share a key
     for run in all_measurements({**definition, "repetitions": max([definition["repetitions"], *stored])}):
-        key = key_across_series(run["labels"])
+        planned.setdefault(key_across_series(run["labels"]), run)
+    for key, run in planned.items():
         yield Match(run, valid.get(key, []), invalid.get(key, []))
 
 

@@ -16,6 +16,7 @@ from .matching import SERIES_LABELS, Match, has_known_build, left_out, matches_o
 from .plan import Definition
 from .results import Result, key_of
 from .stored_report import directory_for_definition
+from .variants import VARIANTS
 
 _SHOWN_REASONS = 8
 
@@ -42,7 +43,7 @@ def stored_notices(
             f"{left_out_text(reasons.values())}. Earlier tables stay in {kept or directory / EARLIER}. To use these "
             "runs, restore their values"
         )
-    return [*notices, *_baseline_notices(definition, results)], kept
+    return [*notices, *(() if VARIANTS in definition else _baseline_notices(definition, results))], kept
 
 
 def moved_notices(results: Sequence[Result], destination: Path) -> list[str]:

@@ -14,9 +14,10 @@ from ..benchmark.plan import BENCHMARKS
 from ..file_system.workspace import PREPARED, SCRATCH
 from .axis import SCALE_OUT, SCHEDULER, axis_of, changes_of, points_of, reported_value, scales_out
 from .capacity import created_inodes, prepared_inodes
-from .file import FILES, LIMITS, PLATFORMS, RESTARTS, SEED, TREE, settings_of
+from .file import FILES, LIMITS, OWN_STARTS, PLATFORMS, RESTARTS, SEED, TREE, settings_of
 from .results import Result, key_of, successes
 from .tuning import TUNING, tuning_label
+from .variants import PROPERTIES, VARIANT_BUILDS, series_of, with_settings
 
 Definition = Mapping[str, Any]
 Run = dict[str, Any]
@@ -25,7 +26,7 @@ Run = dict[str, Any]
 RUN_SECONDS = 120
 # For VMs that come, with all that is installed on them; for VMs that go
 GROW_SECONDS, SHRINK_SECONDS = 420, 90
-# To apply a value of the axis to the deployment, including restarts
+# To upgrade OpenWhisk's release for a point, and to restart its invokers
 _RECONFIGURE_SECONDS = 240
 # To restart the NameNodes of a system and create its directory
 _SETUP_SECONDS = 120
@@ -36,8 +37,8 @@ _DELETIONS_PER_SECOND = 10_000
 # What the utility writes besides, by the benchmark that prepares: pattern of the file with its paths
 PATHS = {TREE: "output/createSubtree-*.txt", FILES: "output/writeToDirectoryPaths-*.txt"}
 _NAMENODES = "hopsfs_namenode"
-# The label of the runs that each start on restarted NameNodes
-_COLD_START = "cold_start"
+# A run with one of these labels had its own NameNodes: without any warm-up, or after this number of warm-up runs
+COLD_START, WARMUPS = "cold_start", "warmups"
 
 
 def run_of(definition: Definition, system: str, benchmark: str, settings: Mapping[str, Any], **labels: int) -> Run:
@@ -75,16 +76,18 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
             **({"namenodes": definition["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {}),
             "benchmark": benchmark,
             **labels,
-            **({_COLD_START: True} if labels and _lacks_warmup(definition, benchmark, settings) else {}),
+            **(_start_labels(definition, benchmark, settings) if labels else {}),
             "settings": {key: value for key, value in settings.items() if key not in ignored},
         },
     }
 
 
-def _lacks_warmup(definition: Definition, benchmark: str, settings: Mapping[str, Any]) -> bool:
-    """Whether a measurement would show the state that the previous run has left. The Spotify workload has no trials."""
+def _start_labels(definition: Definition, benchmark: str, settings: Mapping[str, Any]) -> dict[str, Any]:
+    """The labels for the state in which a measurement finds the NameNodes. The Spotify workload has no trials."""
     has_trial = benchmark != "random_workload" and settings.get("warmup_trials")
-    return RESTARTS in definition and not (definition["warmups"] or has_trial)
+    if RESTARTS in definition and not (definition["warmups"] or has_trial):
+        return {COLD_START: True}
+    return {WARMUPS: definition["warmups"]} if OWN_STARTS in definition else {}
 
 
 def _workspace_path(definition: Definition, system: str) -> str:
@@ -110,13 +113,28 @@ def preparations(definition: Definition, system: str) -> list[Run]:
     return [run_of(definition, system, name, settings_of(name, own)) for name in needed]
 
 
-def measurements(definition: Definition, system: str, clients: int) -> Iterator[list[Run]]:
-    """Return the repetitions of each operation for one number of clients."""
-    for name, own in definition["operations"].items():
-        yield [
-            run_of(definition, system, name, own, clients=clients, repetition=number + 1)
-            for number in range(definition["repetitions"])
-        ]
+def measurements(definition: Definition, system: str, clients: int) -> Iterator[Run]:
+    """Yield the runs for one number of clients in their order, each with the name of its `variant` and its `changes`.
+
+    The variants alternate within each repetition, and each repetition begins with the next one. A drift over time,
+    and an effect of the previous run, therefore reach all variants alike.
+    """
+    builds = definition.get(VARIANT_BUILDS, {}).get(system)
+
+    def deployed(variant: str) -> dict[str, Any]:
+        return {"deployed": {PLATFORMS[system]: builds[variant]}} if builds else {}
+
+    series = [
+        (name, changes, {**with_settings(definition, changes), **deployed(name)})
+        for name, changes in series_of(definition, system).items()
+    ]
+    for operation in definition["operations"]:
+        for number in range(definition["repetitions"]):
+            first = number % len(series)
+            for name, changes, own in (*series[first:], *series[:first]):
+                settings = own["operations"][operation]
+                run = run_of(own, system, operation, settings, clients=clients, repetition=number + 1)
+                yield run | {"variant": name, "changes": changes}
 
 
 def sizes_of(definition: Definition, system: str = "") -> list[tuple[int, Any, Definition]]:
@@ -126,29 +144,36 @@ def sizes_of(definition: Definition, system: str = "") -> list[tuple[int, Any, D
 
 
 def all_measurements(definition: Definition) -> Iterator[Run]:
-    """Every run that is measured. In addition to what `run_of` returns, it has `axis` and `axis_value`."""
+    """Every run of `measurements`, with `axis`, `axis_value`, and the `baseline_settings` of its point."""
     name, _values = axis_of(definition)
     for system in definition["systems"]:
+        baseline = next(iter(series_of(definition, system).values()))
         for clients, value, own in sizes_of(definition, system):
-            for repetitions in measurements(own, system, clients):
-                yield from ({**run, "axis": name, "axis_value": reported_value(value)} for run in repetitions)
+            settings = with_settings(own, baseline)["operations"]
+            point = {"axis": name, "axis_value": reported_value(value)}
+            for run in measurements(own, system, clients):
+                yield {**run, **point, "baseline_settings": settings[run["benchmark"]]}
 
 
-def _with_warmups(repetitions: Sequence[Run], warmups: int, starts: bool) -> list[Run]:
-    """Return the warm-ups and repetitions of one operation at one point, with the state that each starts from.
+def _with_warmups(run: Run, warmups: int, point: Mapping[str, Any], is_first: bool) -> Iterator[Run]:
+    """Yield a repetition after its own warm-ups, each with what precedes it.
 
-    The first run `starts_cold`, on restarted NameNodes. Without any warm-up, it would differ from the next ones, so
-    they all do. A run that `starts_namenodes` begins with one in each deployment.
+    The first one `starts_cold`, on restarted NameNodes. If it `configures` them, they and the clients first get its
+    `namenode_properties` and `properties`; HopsFS's also get the addresses of the point's NameNodes.
+    A run that `starts_namenodes` begins with one in each deployment.
     """
-    first = repetitions[0]
-    runs = [{**first, "labels": {**first["labels"], "repetition": 0}}] * warmups + list(repetitions)
+    own = run["changes"].get(PROPERTIES, {})
+    properties = {key: {**point[key], **own} for key in ("properties", "namenode_properties")}
     # The Spotify workload has a rate that starting NameNodes would miss
-    is_workload, is_lambdafs = first["benchmark"] == "random_workload", first["labels"]["system"] == LAMBDAFS
-    cold = [index == 0 or _COLD_START in first["labels"] for index in range(len(runs))]
-    return [
-        {**run, "starts_cold": is_cold, "starts_namenodes": is_lambdafs and (is_workload or (is_cold and starts))}
-        for run, is_cold in zip(runs, cold, strict=True)
-    ]
+    is_workload, is_lambdafs = run["benchmark"] == "random_workload", run["labels"]["system"] == LAMBDAFS
+    for index, one in enumerate([{**run, "labels": {**run["labels"], "repetition": 0}}] * warmups + [run]):
+        yield one | {
+            **properties,
+            "starts_cold": not index,
+            "configures": not index
+            and (bool(run["variant"]) or (is_first and (point["reconfigure"] or not is_lambdafs))),
+            "starts_namenodes": is_lambdafs and (is_workload or (not index and point["starts_namenodes"])),
+        }
 
 
 def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]:
@@ -160,8 +185,8 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
 
     Returns:
         `systems`, by name: `prepare`, a list of runs, and `sizes`, the points in descending order. Each point has
-        `clients`, `hopsfs_namenodes`, what `changes_of` returns, and its `runs`. Warm-ups precede the remaining
-        repetitions and never count as done, and neither do preparations: each series starts with an empty directory.
+        `clients`, `hopsfs_namenodes`, what `changes_of` returns, and its `runs`. Warm-ups precede each remaining
+        repetition and never count as done, and neither do preparations: each series starts with an empty directory.
         `workspaces` describes that directory for each file system.
         Besides, how many runs there are: `total`, `done`, `left`, `warmups`, `preparations`; and `failed`, the number
         of those that had no result and were not repeated yet.
@@ -175,15 +200,14 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
         for clients, value, own in reversed(sizes_of(definition, system)):
             runs: list[Run] = []
             changes = changes_of(definition, system, value)
-            for repetitions in measurements(own, system, clients):
-                keys = [key_of(run["labels"]) for run in repetitions]
-                left = [run for run, key in zip(repetitions, keys, strict=True) if key not in done]
-                left_keys.update(key for key in keys if key not in done)
-                count["total"] += len(repetitions)
-                count["left"] += len(left)
-                if left:
-                    runs += _with_warmups(left, definition["warmups"], changes["starts_namenodes"])
+            for run in measurements(own, system, clients):
+                count["total"] += 1
+                if (key := key_of(run["labels"])) not in done:
+                    left_keys.add(key)
+                    count["left"] += 1
                     count["warmups"] += definition["warmups"]
+                    placed = run | {"axis_value": reported_value(value)}
+                    runs += _with_warmups(placed, definition["warmups"], changes, is_first=not runs)
             if runs:
                 sizes.append({"clients": clients, "hopsfs_namenodes": own["hopsfs_namenodes"], **changes, "runs": runs})
         prepare = preparations(definition, system) if sizes else []
@@ -244,8 +268,8 @@ def estimate(
             runs = [*part["prepare"], *size["runs"]] if begins else size["runs"]
             scaling = GROW_SECONDS if begins else SHRINK_SECONDS if index else 0
             seconds = sum(map(seconds_of, runs)) + (scaling if extra else 0)
-            restarts = max(sum(run["starts_cold"] for run in size["runs"]) - size["reconfigure"], 0)
-            seconds += _RECONFIGURE_SECONDS * size["reconfigure"] + _RESTART_SECONDS * restarts
+            restarts = max(sum(run["starts_cold"] for run in size["runs"]) - size["changes_release"], 0)
+            seconds += _RECONFIGURE_SECONDS * size["changes_release"] + _RESTART_SECONDS * restarts
             inodes = sum(created_inodes(run["benchmark"], run["settings"], size["clients"] + 1) for run in runs)
             if begins:
                 inodes += prepared_inodes(part["prepare"])

@@ -45,10 +45,10 @@ def is_property(name: object) -> bool:
     return isinstance(name, str) and _NAME.fullmatch(name) is not None
 
 
-def property_problem(name: str) -> str:
-    """Why a property cannot be an axis, or empty."""
+def property_problem(name: str, place: str = "axis") -> str:
+    """Why an experiment cannot set a property at this place of its file, or empty."""
     if SECRET.search(name) or "passwd" in name.lower():
-        found, advice = "whose name marks it as a secret", "results publish the values of the axis"
+        found, advice = "whose name marks it as a secret", "the results publish its values"
     elif name in _REPLACEMENTS:
         found, advice = "on which other parts of the deployment depend", f"use {_REPLACEMENTS[name]}"
     elif any(fnmatchcase(name, pattern) for pattern in _NEEDED):
@@ -57,4 +57,4 @@ def property_problem(name: str) -> str:
         found, advice = "which is read from ndb-config.properties", "compare its values as builds (docs/comparison.md)"
     else:
         return ""
-    return f"axis has {name}, {found}, expected a tunable property of hdfs-site.xml or core-site.xml: {advice}"
+    return f"{place} has {name}, {found}, expected a tunable property of hdfs-site.xml or core-site.xml: {advice}"

@@ -23,7 +23,18 @@ from .captions import (
     warning_of,
 )
 from .paper import LATENCY, THROUGHPUT, design_notes, differences, differences_text, paper_figure
-from .ratios import CONFIDENCE, NO_VARIATION, ONE_RUN, Comparison, Ratio, Runs, comparisons_of
+from .ratios import (
+    CONFIDENCE,
+    DRIFT,
+    NO_VARIATION,
+    ONE_RUN,
+    REPETITIONS,
+    STARTS,
+    Comparison,
+    Ratio,
+    Runs,
+    comparisons_of,
+)
 from .report import Row, grouped, size_of, values_of
 from .saturation import QUEUE_LIMIT, at_limit, limiting_wait_ms, may_scale_out, saturated_tiers, saturation_notes
 
@@ -60,7 +71,13 @@ _COLUMNS = (
     "loaded_deployments",
     "baseline_deployments_at_limit",
     "baseline_loaded_deployments",
+    "ci_covers",
 )
+_COVERAGE = {
+    DRIFT: "the variation between starts of the NameNodes and, because the series alternated, a drift over time",
+    STARTS: "the variation between starts of the NameNodes, but no drift between series that ran one after the other",
+    REPETITIONS: "only the variation between repetitions on the same NameNodes, not that between starts or hours",
+}
 
 
 def ratio_tables(
@@ -121,7 +138,7 @@ def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
             own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
             sides = (of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline))
             limits = (*at_limit(one.runs), *at_limit(one.baseline))
-            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides, *limits))
+            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides, *limits, one.covers))
     return text.getvalue()
 
 
@@ -151,7 +168,7 @@ def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Ma
         *throughput_notes(rows),
         *latency_notes(rows),
     ]
-    for note in (*_interval_notes(comparisons), *_limit_legend([*compared, *others]), " ".join(notes)):
+    for note in (*_interval_notes(comparisons, rows), *_limit_legend([*compared, *others]), " ".join(notes)):
         yield from _wrapped(note)
     yield from _paper_lines(comparisons)
 
@@ -247,15 +264,19 @@ def _interval(ratio: Ratio) -> str:
     return " to ".join(map(_number, ratio.interval)) if ratio.interval else ratio.note
 
 
-def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
+def _interval_notes(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> Iterator[str]:
     if not comparisons:
         return
     yield (
         "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
-        " interval (CI) that includes 1 does not establish a difference. It covers only the variation between"
-        " repetitions, which run back to back on the same NameNodes: not that between restarts, VMs or hours. To see"
-        " those, measure the baseline twice (docs/comparison.md)."
+        " interval (CI) that includes 1 does not establish a difference."
     )
+    pairs: dict[str, dict[str, None]] = {}
+    for one in comparisons:
+        pairs.setdefault(one.covers, {})[" against ".join(_names(one, rows))] = None
+    for covers, names in pairs.items():
+        subject = f"The intervals of {'; '.join(names)}" if len(pairs) > 1 else "The intervals"
+        yield f"{subject} cover {_COVERAGE[covers]}."
     reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
     if ONE_RUN in reasons:
         yield "One run gives no interval: set repetitions to 3 or more."

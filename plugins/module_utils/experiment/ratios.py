@@ -27,6 +27,7 @@ CONFIDENCE = 0.95
 # Why a ratio has no interval
 NOT_MEASURED, ONE_RUN, NO_VARIATION = "not measured", "one run", "no variation"
 MISSING_FILES = "missing files"
+REPETITIONS, STARTS, DRIFT = "repetitions", "starts", "starts and drift"
 # A system's baseline is the first of these that was measured
 _BASELINES = {LAMBDAFS: (HOPSFS, HOPSFS_CACHE), HOPSFS_CACHE: (HOPSFS,)}
 
@@ -61,6 +62,19 @@ class Comparison:
     ratios: dict[str, Ratio]
     paper: dict[str, str]
 
+    @property
+    def covers(self) -> str:
+        """The variation that its intervals cover.
+
+        That is DRIFT if the two sides were measured in turns, STARTS if each run had its own NameNodes, and otherwise
+        only that between REPETITIONS.
+        """
+        if not all(row.setup.has_own_start for row in (*self.runs, *self.baseline)):
+            return REPETITIONS
+        # A run's name begins with its time
+        ours, theirs = ([row.run for row in side] for side in (self.runs, self.baseline))
+        return DRIFT if min(ours) < max(theirs) and min(theirs) < max(ours) else STARTS
+
     def place(self, size: str) -> Any:
         """Where on the axis the ratios hold; None if it affects neither side."""
         own = self.runs[0].place(size)
@@ -92,7 +106,8 @@ def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
 
 
 def _load(row: Row) -> Hashable:
-    return row.operation, row.clients, *row.setup.load.items()
+    """A variant with other settings is compared at the point of its baseline."""
+    return row.operation, row.clients, *(row.baseline_load or row.setup.load).items()
 
 
 def _points(rows: Sequence[Row], size: str) -> Iterator[dict[Series, list[Row]]]:
@@ -105,15 +120,26 @@ def _points(rows: Sequence[Row], size: str) -> Iterator[dict[Series, list[Row]]]
 def _baselines(rows: Sequence[Row], points: Sequence[Collection[Series]]) -> dict[Series, list[Series]]:
     """For each series, the baseline system and the baseline build of its own system. They hold for all its points."""
     experiments = list(dict.fromkeys(row.experiment for row in rows))
-    # A run's name begins with its time
-    ranked = sorted(rows, key=lambda row: (row.build_label != BASELINE, experiments.index(row.experiment), row.run))
+
+    def rank(row: Row) -> tuple[bool, bool, int, str]:
+        # A run's name begins with its time
+        return not row.is_baseline, row.build_label != BASELINE, experiments.index(row.experiment), row.run
+
+    ranked = sorted(rows, key=rank)
     leaders = [own[0] for own in grouped(ranked, lambda row: (row.experiment, row.system, row.testbed))]
+    firsts = [runs[0] for runs in grouped(rows, Row.series)]
     found = {}
-    for own, *_others in grouped(rows, Row.series):
+    for own in firsts:
         met = {series for point in points if own.series() in point for series in point}
-        candidates = [leader for leader in leaders if leader.series() in met]
+        # A variant that affects two systems compares them with each other
+        same = [one for one in firsts if one.system != own.system and _variant(one) == _variant(own) != ()]
+        candidates = [one for one in (*same, *leaders) if one.series() in met]
         found[own.series()] = [one.series() for one in _baselines_of(own, candidates) if one.series() != own.series()]
     return found
+
+
+def _variant(row: Row) -> tuple[str, ...]:
+    return () if row.is_baseline is None else (row.experiment, row.build_label)
 
 
 def _baselines_of(own: Row, candidates: Sequence[Row]) -> Iterator[Row]:

@@ -23,7 +23,7 @@ from ..benchmark.plan import BENCHMARKS
 from ..benchmark.queue_use import QUEUE_VALUES
 from ..common.tiers import NDB_GROUPS
 from .axis import DEPLOYMENTS, HOPSFS_NAMENODES, SCHEDULER
-from .builds import build_caveat, build_of
+from .builds import IS_BASELINE, build_caveat, build_of
 from .deployments import loaded_columns
 from .directory import DEFINITION, EARLIER, RUNS, experiment_directory, is_kept_report, read_definition
 from .earlier_formats import UNKNOWN, planned_labels, stored_cpu_percent, upgraded_definition
@@ -33,7 +33,7 @@ from .matching import check_throughputs, left_out, matches_of, valid_measurement
 from .namenode_prices import namenode_price, vm_size
 from .plan import all_measurements
 from .results import Result, key_of, read_results
-from .setup import HOPSFS_VCPUS, NAMENODE_VCPUS, Setup, setup_of, write_percent
+from .setup import HOPSFS_VCPUS, NAMENODE_VCPUS, Aspects, Setup, load_of, setup_of, write_percent
 from .stored_report import stored_prices
 from .testbeds import testbed_names
 
@@ -63,7 +63,8 @@ class Row:
     The `queue` columns are about λFS's HTTP requests: their number, those that were dropped, and the others' waits.
     `testbed` is what distinguishes the run's machines from others in its directory. `upper_bounds` names the columns
     whose values are upper bounds, and `missing` the files without which some columns are empty.
-    `setup`, the run's `result` and the `name` that the user gave its series are not columns.
+    `setup`, the run's `result` and the `name` that the user gave its series are not columns. Neither is
+    `is_baseline`, which is None unless the run is of a variant, or the `baseline_load` of a variant that has another.
     """
 
     experiment: str
@@ -133,6 +134,8 @@ class Row:
     setup: Setup = field(default_factory=Setup, compare=False)
     result: Result | None = field(default=None, compare=False, repr=False)
     name: str = field(default="", compare=False)
+    is_baseline: bool | None = field(default=None, compare=False)
+    baseline_load: Aspects | None = field(default=None, compare=False)
 
     def series(self) -> tuple[str, ...]:
         """What the runs of one line in a figure share."""
@@ -179,9 +182,18 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
                 row = replace(row, build=build, build_label=label, build_caveat=caveat, testbed=testbeds[result.folder])
+                row = replace(row, **_variant_fields(definition, match.run, row, result))
                 invalid = discarded[point(result)]
                 rows.append(replace(row, paper_figure=definition.get("paper_figure"), discarded_runs=invalid))
     return rows
+
+
+def _variant_fields(definition: Mapping[str, Any], run: Mapping[str, Any], row: Row, result: Result) -> dict[str, Any]:
+    load = load_of({**run["labels"], "settings": run["baseline_settings"]}, result.manifest.get("workload") or {})
+    return {
+        "is_baseline": definition.get("builds", {}).get(row.build, {}).get(IS_BASELINE),
+        "baseline_load": load if load != row.setup.load else None,
+    }
 
 
 def _throughput(trials: Sequence[Trial]) -> tuple[float, float]:

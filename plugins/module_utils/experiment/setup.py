@@ -12,6 +12,7 @@ from ..benchmark.config import LAMBDAFS
 from .axis import HANDLERS_PROPERTY, POOL_MEMORY, PROPERTIES, STRAGGLER_PROPERTY
 from .file import PAPER_SEED, SEED
 from .namenode_prices import vm_size
+from .plan import COLD_START, WARMUPS
 from .tuning import IDLE_CONTAINER, TUNING, UNLABELED
 
 # By the name that captions use; None if the run has not recorded it
@@ -48,12 +49,14 @@ class Setup:
     """What the clients of a run did, and what served them. Only runs of the same `load` are compared.
 
     `tuning` is the run's label of that name, and `shared_hosts` has the tiers that ran on one host.
+    `has_own_start` is false if it shared its NameNodes with other repetitions, as up to release 0.10.0.
     """
 
     load: Aspects = field(default_factory=dict)
     scale: Aspects = field(default_factory=dict)
     tuning: Mapping[str, str] = field(default_factory=dict)
     shared_hosts: Sequence[Sequence[str]] = ()
+    has_own_start: bool = True
 
 
 def setup_of(manifest: Mapping[str, Any]) -> Setup:
@@ -61,10 +64,11 @@ def setup_of(manifest: Mapping[str, Any]) -> Setup:
     labels = manifest["labels"]
     scale = _lambdafs_scale(manifest) if labels["system"] == LAMBDAFS else _hopsfs_scale(manifest)
     return Setup(
-        _load(labels, manifest.get("workload") or {}),
+        load_of(labels, manifest.get("workload") or {}),
         {**scale, DATA_NODES: labels["deployment"].get("ndb_datanode")},
         labels.get(TUNING, {}),
         manifest.get("shared_hosts", ()),
+        COLD_START in labels or WARMUPS in labels,
     )
 
 
@@ -85,7 +89,8 @@ def _grouped(shares: Mapping[str, Any], groups: Mapping[str, tuple[str, ...]]) -
     return {name: round(sum(float(shares.get(part, 0)) for part in parts), 2) for name, parts in groups.items()}
 
 
-def _load(labels: Mapping[str, Any], workload: Mapping[str, Any]) -> Aspects:
+def load_of(labels: Mapping[str, Any], workload: Mapping[str, Any]) -> Aspects:
+    """What the clients of a run with these labels did. `workload` is that of its manifest."""
     settings, vms = labels["settings"], labels["clients"] + 1
     if "workload_percentages" not in settings:
         placement = {PLACEMENT: settings["spread"]} if "spread" in settings else {}

@@ -29,7 +29,7 @@
     count: "{{ eks_openwhisk_namenodes }}"
     prefix: "{{ eks_openwhisk_namenode_prefix }}"
     prune: "{{ eks_openwhisk_namenode_prune }}"
-    jar: "{{ __eks_openwhisk_restored.jar | default(_driver_vm_jar.jar) }}"
+    jar: "{{ __eks_openwhisk_restored.jar | default(_eks_openwhisk_temporary.jar) | default(_driver_vm_jar.jar) }}"
     main_class: "{{ __eks_openwhisk_restored.main_class | default(eks_openwhisk_namenode_main) }}"
     kind: "{{ __eks_openwhisk_restored.kind | default(eks_openwhisk_namenode_kind) }}"
     memory: "{{ eks_openwhisk_namenode_memory_mb }}"
@@ -40,7 +40,8 @@
     # A new configuration or limit updates the action, which marks the running NameNodes as outdated
     annotations:
       lambdafs.cluster/configuration: >-
-        {{ [__eks_openwhisk_configuration_version, __eks_openwhisk_environment_version] | select | join(', ') }}
+        {{ [__eks_openwhisk_configuration_version, __eks_openwhisk_environment_version, __eks_openwhisk_replaced_at | default('')]
+           | select | join(', ') }}
       lambdafs.cluster/limits: "{{ _eks_openwhisk_capacity.queue.limits.values() | unique | join(', ') }}"
   register: __eks_openwhisk_registration
   connection: "{{ __eks_openwhisk_client_connection }}"

@@ -63,7 +63,8 @@ __eks_openwhisk_configuration_version: >-
 __eks_openwhisk_environment: "{{ lambdafs_openwhisk_release }}-namenode-env"
 __eks_openwhisk_environment_version: >-
   {{ __eks_openwhisk_stored_environment.result.metadata.resourceVersion | default('') if __eks_openwhisk_jvm_options else '' }}
-__eks_openwhisk_jvm_options: "{{ [eks_openwhisk_namenode_jvm_options] | flatten | join(' ') | trim }}"
+__eks_openwhisk_jvm_options: >-
+  {{ [eks_openwhisk_namenode_jvm_options, _eks_openwhisk_temporary.jvm_options | default([])] | flatten | join(' ') | trim }}
 __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
   {{ eks_openwhisk_tls_names

@@ -1,12 +1,21 @@
 ---
+- name: Print which run starts, and what is changed for it
+  lambdafs.cluster._experiment_progress:
+    folder: "{{ __experiment_folder }}"
+    starts: "{{ __experiment_run }}"
+
 - name: Discard what the previous run wrote
   ansible.builtin.import_tasks: workspace.yml
   vars:
     __experiment_workspace_state: reset
 
-- name: Restart the NameNodes, so that all compared runs start from the same state
-  ansible.builtin.include_tasks: restart_{{ __experiment_platform }}.yml
-  when: __experiment_run.starts_cold | default(false) and not __experiment_has_restarted
+- name: Configure and restart the NameNodes, so that each repetition has its own
+  ansible.builtin.include_tasks: "{{ __experiment_step }}_{{ __experiment_platform }}.yml"
+  loop: >-
+    {{ (['configure'] if __experiment_run.configures | default(false) else [])
+       + (['restart'] if __experiment_run.starts_cold | default(false) else []) }}
+  loop_control:
+    loop_var: __experiment_step
 
 # The NameNodes start before the load. Under load, the first deployments would use up a limit on the total, leaving others none
 - name: Start one NameNode of each deployment
@@ -26,17 +35,24 @@
     __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
     __experiment_runs_dir: "{{ __experiment_folder }}/runs"
     __experiment_paths_file: "{{ __experiment_paths[__experiment_run.paths] if __experiment_run.paths else '' }}"
-    __experiment_has_restarted: false
+    __experiment_software: "{{ __experiment_deployed_software | combine(__experiment_variant.software) }}"
+    __experiment_build: "{{ hostvars['localhost'].__experiment.definition.builds[__experiment_run.labels.build].parts }}"
 
 - name: Run a benchmark
   vars:
     _benchmark_experiment:
-      build: "{{ __experiment_inspection.build }}"
+      build: "{{ __experiment_build }}"
+      client:
+        checksum: "{{ __experiment_build.hadoop }}"
+        program_checksum: "{{ __experiment_build.utility }}"
       namespace_inodes: "{{ __experiment_namespace.inodes }}"
       namenode_concurrency: "{{ __experiment_capacity.concurrency | default(none) }}"
       namenode_limits: "{{ (__experiment_capacity.queue.limits | default({})).values() | list }}"
       instance_types: "{{ hostvars['localhost']._preflight_account.instance_types | default({}) }}"
     benchmark_system: "{{ __experiment_platform }}"
+    benchmark_hadoop_home: "{{ __experiment_software.hadoop_home }}"
+    benchmark_dir: "{{ __experiment_software.benchmark_dir }}"
+    benchmark_environment: "{{ _driver_vm_plan.environment | combine({'HADOOP_HOME': benchmark_hadoop_home}) }}"
     benchmark_followers: "{{ __experiment_followers }}"
     benchmark_results_dir: "{{ __experiment_runs_dir }}"
     benchmark_labels: "{{ __experiment_run.labels }}"

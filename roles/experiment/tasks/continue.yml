@@ -21,6 +21,7 @@
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
+    variants: "{{ __experiment_variants }}"
     write_only_deployments: "{{ lambdafs_write_only_deployments }}"
   register: __experiment_replanned
 

@@ -33,6 +33,7 @@
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
+    variants: "{{ __experiment_variants }}"
   register: __experiment_end
 
 - name: Write and print the results

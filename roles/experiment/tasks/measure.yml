@@ -18,4 +18,7 @@
       ansible.builtin.import_tasks: workspace.yml
       vars:
         __experiment_workspace_state: absent
+    - name: Delete the variants' software
+      ansible.builtin.include_tasks: unstage.yml
+      when: __experiment_platform == 'lambdafs' and __experiment_uploads | length > 0
   rescue: *save_error

@@ -10,4 +10,5 @@
     folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
+    variants: "{{ __experiment_variants }}"
   register: __experiment_prepared

@@ -1,5 +1,6 @@
 ---
 - name: Run the benchmark with one retry
+  when: __experiment_run.variant | default('') not in __experiment_failed_variants
   vars:
     _is_routine: true # the callback `changes` prints only the run's own line
     __experiment_vm_ids: "{{ __experiment_set_up_ids }}"
@@ -30,6 +31,7 @@
           ansible.builtin.include_tasks: benchmark.yml
       rescue:
         - *report
-        - name: Fail because the retry has no result either
-          ansible.builtin.fail:
-            msg: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
+        - name: End the series, or only that of this variant, because the retry has no result either
+          ansible.builtin.include_tasks: give_up.yml
+          vars:
+            __experiment_failure: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"

@@ -8,7 +8,3 @@
   loop: "{{ groups['namenode_hopsfs'] | difference(__lambdafs_scaled.namenode_hopsfs) }}"
   delegate_to: "{{ item }}"
   become: true
-
-- name: Point HopsFS at the remaining NameNodes
-  ansible.builtin.include_tasks: hopsfs.yml
-  when: not __experiment_size.reconfigure

@@ -3,6 +3,7 @@
 - name: Record the VMs that have been set up
   ansible.builtin.set_fact:
     __experiment_set_up_ids: "{{ __experiment_member_ids }}"
+    __experiment_failed_variants: []
 
 - name: Check HopsFS's cache setting
   ansible.builtin.include_tasks: check_cache.yml
@@ -11,6 +12,21 @@
 - name: Start HopsFS's series with empty caches
   ansible.builtin.include_tasks: restart_hopsfs.yml
   when: __experiment_platform == 'hopsfs'
+
+# They may have cached the directory of an earlier attempt, or run its last variant
+- name: Start λFS's series with the deployed build and empty caches
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.eks_openwhisk
+    tasks_from: restart_namenodes.yml
+    apply:
+      connection: local
+      delegate_to: localhost
+      become: false
+  when: __experiment_platform == 'lambdafs' and lambdafs_eks | bool
+
+- name: Copy the variants' software to the driver and the clients
+  ansible.builtin.include_tasks: stage.yml
+  when: __experiment_platform == 'lambdafs' and __experiment_uploads | length > 0
 
 - name: Create an empty directory for the experiment
   ansible.builtin.import_tasks: workspace.yml

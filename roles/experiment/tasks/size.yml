@@ -1,5 +1,12 @@
 ---
 # One point of the series. Runs on the driver
+- name: Print what is changed for this point
+  lambdafs.cluster._experiment_progress:
+    folder: "{{ __experiment_folder }}"
+    point: "{{ __experiment_size }}"
+    scaled: "{{ __experiment_sizes_wanted.items() | reject('in', __experiment_groups_found.items()) | community.general.dict }}"
+  when: __experiment_size.changes_release or __experiment_groups_found != __experiment_sizes_wanted
+
 - name: Scale the groups for this point
   ansible.builtin.include_tasks: scale.yml
   vars:
@@ -30,12 +37,10 @@
 - name: Record the VMs of this point
   ansible.builtin.set_fact:
     __experiment_set_up_ids: "{{ __experiment_member_ids }}"
-    __experiment_has_restarted: "{{ __experiment_size.reconfigure }}"
 
-- name: Apply the value of the axis to the deployment
-  ansible.builtin.include_tasks:
-    file: "{{ 'deployments.yml' if __experiment_platform == 'lambdafs' else 'hopsfs.yml' }}"
-  when: __experiment_size.reconfigure
+- name: Apply the value of the axis to OpenWhisk
+  ansible.builtin.include_tasks: release.yml
+  when: __experiment_size.changes_release
 
 - name: Find the Availability Zones of the tiers
   ansible.builtin.import_role:

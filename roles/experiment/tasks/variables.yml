@@ -29,4 +29,3 @@
       become: false
   vars:
     eks_openwhisk_image_check: false
-  when: __experiment_size.changes_release

@@ -94,6 +94,14 @@ __experiment_hourly: >-
 
 _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
 
+# The files of the variants, and what the variant of __experiment_run changes for λFS
+__experiment_variants: "{{ hostvars['localhost'].__experiment.variants }}"
+__experiment_uploads: "{{ __experiment_variants.values() | map(attribute='uploads') | flatten | unique(attribute='path') }}"
+__experiment_variant: "{{ __experiment_run | lambdafs.cluster._applied_variant(__experiment_variants) }}"
+__experiment_deployed_software:
+  hadoop_home: "{{ hostvars[inventory_hostname].benchmark_hadoop_home | default(driver_vm_hadoop_home) }}"
+  benchmark_dir: "{{ hostvars[inventory_hostname].benchmark_dir | default(driver_vm_benchmark_dir) }}"
+
 # One point, on the driver. The control node keeps the deployment's own values
 __experiment_capacity: "{{ _eks_openwhisk_capacity | default(hostvars['localhost']._eks_openwhisk_capacity) | default({}) }}"
 __experiment_sizes_wanted: >-

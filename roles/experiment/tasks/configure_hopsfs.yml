@@ -1,5 +1,5 @@
 ---
-# Applies a point of the axis to HopsFS. Runs on its driver
+# Runs on HopsFS's driver. The properties replace those of the previous run
 - name: Reconfigure HopsFS's clients and NameNodes
   lambdafs.cluster.hadoop_config:
     files:
@@ -13,11 +13,7 @@
         properties: >-
           {{ {'fs.default.name': 'hdfs://' ~ __experiment_hopsfs_addresses | first}
              if item in __experiment_hopsfs_clients else {} }}
-    temporary_properties: "{{ __experiment_size.properties }}"
+    temporary_properties: "{{ __experiment_run.properties }}"
   loop: "{{ __experiment_hopsfs_clients + groups['namenode_hopsfs'] }}"
   delegate_to: "{{ item }}"
   become: true
-
-# Also when nothing changed, so that every point starts with empty caches
-- name: Restart HopsFS's NameNodes
-  ansible.builtin.import_tasks: restart_hopsfs.yml
