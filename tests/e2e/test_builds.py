@@ -10,11 +10,10 @@ import json
 
 import pytest
 
-from lab.hadoop import behavior, namenode_image, packing
+from lab.hadoop import behavior
 from tests.e2e.aws.scaling import CLIENTS, running
-from tests.e2e.services.builds import deploy, write_bundle
+from tests.e2e.services.builds import deploy, deployed_jar, software_tags, write_bundle, write_jar
 from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, on_driver
-from tests.e2e.services.openwhisk import Platform
 
 pytestmark = pytest.mark.e2e
 
@@ -23,7 +22,6 @@ DELAY_MS = 2000
 SCALE = "playbooks/scale.yml"
 JAR = "playbooks/namenode_jar.yml"
 EXCEPTION = "java.lang.IllegalStateException: serverless.my.knob"
-ENVIRONMENT = "owdev-namenode-env"
 BENCHMARK = (
     *("playbooks/benchmark.yml", "-e", "benchmark_name=write benchmark_heap_gib=1"),
     *("-e", "benchmark_threads=1 benchmark_operations=2 benchmark_trials=1 benchmark_warmup_trials=0"),
@@ -50,10 +48,6 @@ def measure(site):
 
 def latency(manifest):
     return manifest["outcome"]["latency_ms"]["mean"]
-
-
-def software_tags(site):
-    return site.client("ec2").describe_tags(Filters=[{"Name": "key", "Values": ["Software:*"]}])["Tags"]
 
 
 def test_runs_that_would_deploy_only_a_part_of_a_bundle_are_rejected(site, slow_client):
@@ -104,24 +98,16 @@ def test_a_new_client_gets_the_remembered_bundle_and_a_modified_one_is_reported(
     site.play(SCALE).succeeded()
 
 
-def deployed_jar(site):
-    """The registered jar's checksum, the record, and the JVM options."""
-    software = site.report()["software"]
-    assert software["problems"] == []
-    secret = Platform(site).run("kubectl", "get", "secret", "-n", "openwhisk", ENVIRONMENT, "-o", "jsonpath={.data}")
-    return software["builds"][-1]["checksum"], {tag["Key"]: tag["Value"] for tag in software_tags(site)}, secret
-
-
 def test_a_jar_that_does_not_start_is_rolled_back_and_the_bundle_replaces_one_that_does(site, slow_client, tmp_path):
     of_bundle = site.report()["software"]["builds"][-1]["checksum"]
     jar = tmp_path / "hadoop-hdfs.jar"
     given = ("-e", f"eks_openwhisk_namenode_jar={jar} eks_openwhisk_namenode_jvm_options=-Xss768k")
-    jar.write_bytes(packing.jar(behavior.class_file(namenode_image.MAIN_CLASS, 1)))
+    write_jar(jar, 1)
     site.play(JAR, *given).succeeded()
     working = deployed_jar(site)
     assert working[0] != of_bundle
 
-    jar.write_bytes(packing.jar(behavior.class_file(namenode_image.MAIN_CLASS, throws=EXCEPTION)))
+    write_jar(jar, throws=EXCEPTION)
     site.play(JAR, *given, "-e", "eks_openwhisk_namenode_jvm_options=-Xss1m").failed(EXCEPTION, working[0][:12])
     site.play(JAR, "-e", "eks_openwhisk_namenode_jvm_options=-Xmx1g").failed("Initial heap size", working[0][:12])
     assert deployed_jar(site) == working
@@ -136,9 +122,8 @@ def test_a_jar_that_does_not_start_is_rolled_back_and_the_bundle_replaces_one_th
 
 
 def test_a_jar_from_the_control_node_and_the_bundle_stay_without_their_files(site, slow_client, tmp_path):
-    content = packing.jar(behavior.class_file(namenode_image.MAIN_CLASS, 2 * DELAY_MS))
-    jar = tmp_path / "hadoop-hdfs.jar"
-    jar.write_bytes(content)
+    jar = write_jar(tmp_path / "hadoop-hdfs.jar", 2 * DELAY_MS)
+    content = jar.read_bytes()
     given = ("-e", f"eks_openwhisk_namenode_jar={jar}")
     site.play(JAR, "-e", f"eks_openwhisk_namenode_jars={jar}").rejected("eks_openwhisk_namenode_jars")
     site.play(JAR, *given, "-e", "lambdafs_namenode_deployments=2").rejected("--tags namenodes")

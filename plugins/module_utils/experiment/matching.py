@@ -10,8 +10,8 @@ from typing import Any
 
 from .axis import DEPLOYMENT_AXES, SCHEDULER
 from .directory import DEFINITION
-from .file import ExperimentError
-from .plan import Definition, Run, all_measurements
+from .file import OWN_STARTS, ExperimentError
+from .plan import Definition, Run, all_measurements, has_own_start
 from .results import RESTORE_RUN, Result, key_of
 from .summary import SUMMARY
 from .tuning import TUNING
@@ -109,6 +109,8 @@ def _reason(definition: Definition, result: Result, wanted: Mapping[tuple[str, .
     if not has_known_build(definition, result):
         return f"of a build that {DEFINITION} does not list"
     labels = result.manifest["labels"]
+    if OWN_STARTS in definition and not has_own_start(labels):
+        return "whose repetitions shared their NameNodes, as up to release 0.10.0"
     own = _flattened(labels)
     if (now := wanted.get((labels["system"], labels["benchmark"]))) is None:
         name, known = (

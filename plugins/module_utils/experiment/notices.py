@@ -40,8 +40,8 @@ def stored_notices(
             kept = str(directory_for_definition(directory))
         notices.append(
             f"These valid runs do not match the file and the deployment, so the tables will not have them: "
-            f"{left_out_text(reasons.values())}. Earlier tables stay in {kept or directory / EARLIER}. To use these "
-            "runs, restore their values"
+            f"{left_out_text(reasons.values())}. Earlier tables stay in {kept or directory / EARLIER}. If you did "
+            "not mean to change a value, restore it"
         )
     return [*notices, *(() if VARIANTS in definition else _baseline_notices(definition, results))], kept
 

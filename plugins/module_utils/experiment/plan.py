@@ -38,7 +38,7 @@ _DELETIONS_PER_SECOND = 10_000
 PATHS = {TREE: "output/createSubtree-*.txt", FILES: "output/writeToDirectoryPaths-*.txt"}
 _NAMENODES = "hopsfs_namenode"
 # A run with one of these labels had its own NameNodes: without any warm-up, or after this number of warm-up runs
-COLD_START, WARMUPS = "cold_start", "warmups"
+_COLD_START, _WARMUPS = "cold_start", "warmups"
 
 
 def run_of(definition: Definition, system: str, benchmark: str, settings: Mapping[str, Any], **labels: int) -> Run:
@@ -86,8 +86,13 @@ def _start_labels(definition: Definition, benchmark: str, settings: Mapping[str,
     """The labels for the state in which a measurement finds the NameNodes. The Spotify workload has no trials."""
     has_trial = benchmark != "random_workload" and settings.get("warmup_trials")
     if RESTARTS in definition and not (definition["warmups"] or has_trial):
-        return {COLD_START: True}
-    return {WARMUPS: definition["warmups"]} if OWN_STARTS in definition else {}
+        return {_COLD_START: True}
+    return {_WARMUPS: definition["warmups"]} if OWN_STARTS in definition else {}
+
+
+def has_own_start(labels: Mapping[str, Any]) -> bool:
+    """Whether a run with these labels had NameNodes that no other repetition used."""
+    return _COLD_START in labels or _WARMUPS in labels
 
 
 def _workspace_path(definition: Definition, system: str) -> str:

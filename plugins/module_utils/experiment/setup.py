@@ -12,7 +12,7 @@ from ..benchmark.config import LAMBDAFS
 from .axis import HANDLERS_PROPERTY, POOL_MEMORY, PROPERTIES, STRAGGLER_PROPERTY
 from .file import PAPER_SEED, SEED
 from .namenode_prices import vm_size
-from .plan import COLD_START, WARMUPS
+from .plan import has_own_start
 from .tuning import IDLE_CONTAINER, TUNING, UNLABELED
 
 # By the name that captions use; None if the run has not recorded it
@@ -68,7 +68,7 @@ def setup_of(manifest: Mapping[str, Any]) -> Setup:
         {**scale, DATA_NODES: labels["deployment"].get("ndb_datanode")},
         labels.get(TUNING, {}),
         manifest.get("shared_hosts", ()),
-        COLD_START in labels or WARMUPS in labels,
+        has_own_start(labels),
     )
 
 

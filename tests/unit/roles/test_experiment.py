@@ -21,13 +21,13 @@ APPLY = """
 - hosts: lambdafs
   gather_facts: false
   tasks:
-    - ansible.builtin.include_role: {name: lambdafs.cluster.experiment, tasks_from: deployments.yml}
+    - ansible.builtin.include_role: {name: lambdafs.cluster.experiment, tasks_from: configure_lambdafs.yml}
     - ansible.builtin.include_role: {name: lambdafs.cluster.file_system, tasks_from: namenode_config.yml}
-      vars: {_file_system_temporary_properties: "{{ __experiment_size.namenode_properties }}"}
+      vars: {_file_system_temporary_properties: "{{ __experiment_run.namenode_properties }}"}
 - hosts: hopsfs
   gather_facts: false
   tasks:
-    - ansible.builtin.include_role: {name: lambdafs.cluster.experiment, tasks_from: hopsfs.yml}
+    - ansible.builtin.include_role: {name: lambdafs.cluster.experiment, tasks_from: configure_hopsfs.yml}
 """
 PLAN = """
 - hosts: localhost
@@ -69,10 +69,9 @@ def test_a_point_reaches_the_files_of_clients_and_namenodes(tmp_path):
     variables = {
         "lambdafs_eks": False,
         "driver_vm_conf_dir": str(directories[0]),
-        "__experiment_size": point,
+        "__experiment_run": point["runs"][0],
         "__experiment_hopsfs_conf_dir": f"{tmp_path}/{{{{ item }}}}",
         "__experiment_hopsfs_addresses": ["127.0.0.1:8020"],
-        "__lambdafs_scaled": {"namenode_hopsfs": []},  # none to restart
         "__file_system_dir": str(directories[3]),
         "__file_system_namenode_files": [
             {"path": str(directories[3] / name), "format": "xml", "properties": {}} for name in FILES

@@ -224,11 +224,11 @@ def test_the_results_of_all_releases_share_the_figures(tmp_path):
     assert {file.name for file in tmp_path.glob("all/*.png")} == {"figure.png", "latency.png", "timeline.png"}
 
 
-def test_an_included_experiment_with_a_new_axis_names_the_rows_of_the_earlier_release(tmp_path, main):
+def test_an_included_experiment_names_the_runs_of_an_earlier_release_that_shared_their_namenodes(tmp_path, main):
     directory = unpack(RELEASES[6], tmp_path) / "autoscaling-paper"
     stored = json.loads((directory / "experiment.json").read_text(encoding="utf-8"))
     file = ROOT / "roles/experiment/files/autoscaling-paper.yml"
     plan = run(experiment_info, {"file": str(file), "folder": str(tmp_path), "deployment": stored["deployment"]})
-    assert "2 with eks_openwhisk_concurrent_invocations 30 (now unset)" in plan["notices"][0]
+    assert "6 whose repetitions shared their NameNodes" in plan["notices"][0]
     assert plan["earlier_tables"] == str(directory / "earlier/1")
     assert (main(directory), column(directory, "axis_value")) == (None, ["20", "20", "30", "30", "40", "40"])

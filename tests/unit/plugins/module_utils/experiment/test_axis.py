@@ -225,7 +225,7 @@ def test_the_estimate_bills_the_hopsfs_namenodes_of_each_point():
     found = estimate(plan, [], {"hopsfs": 1, "hopsfs_namenode": 0})
     written = plan["systems"]["hopsfs"]["sizes"][0]["runs"][0]["settings"]
     reset = 2 * written["threads"] * written["operations"] * (written["trials"] + 1) / 10_000
-    first, second = 120 + 360 + reset, 360 + reset
+    first, second = 120 + 180 + reset, 180 + reset
     assert found["seconds"] == round(first + second)
     assert found["client_hours"]["hopsfs_namenode"] == pytest.approx((4 * first + second) / 3600, abs=1e-3)
 

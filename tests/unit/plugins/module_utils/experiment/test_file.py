@@ -75,7 +75,7 @@ def test_another_encoding_is_reported() -> None:
         ("a: [", "x.yml is not YAML: "),
         (FILE + "settings:\n  trials: 2\n", "x.yml repeats the key 'settings' in lines 4 and 10, expected it once"),
         (FILE + "  write:\n", "x.yml repeats the key 'write' in lines 7 and 10"),
-        ("operations: write", "clients is missing or empty"),
+        ("operations: write\nclients: []", "clients is missing or empty"),
         ("clients: 1", "operations is missing or empty"),
         ("operations: write\nclients: 1\nclient: 2", "key 'client' is unknown, expected some of name, systems"),
         ("operations: write\nclients: 1,2", "clients is '1,2', expected whole numbers such as [1, 2, 4]"),

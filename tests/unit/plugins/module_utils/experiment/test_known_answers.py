@@ -257,4 +257,4 @@ def test_the_baseline_measured_twice_is_compared_with_itself(tmp_path):
         store(run, [(220 + number, 1)])
     rows = report_of(folders)[0]
     assert [round(float(line["ratio"]), 1) for line in table(rows)] == [1.1]
-    assert "back to back" in " ".join(ratio_tables(rows)["txt"].split())
+    assert "variation between starts" in " ".join(ratio_tables(rows)["txt"].split())

@@ -44,7 +44,7 @@ def test_all_runs_are_pending_without_results(tmp_path: Path) -> None:
         "total": 16,
         "done": 0,
         "left": 16,
-        "warmups": 8,
+        "warmups": 16,
         "preparations": 4,
         "failed": 0,
     }
@@ -52,8 +52,8 @@ def test_all_runs_are_pending_without_results(tmp_path: Path) -> None:
     sizes = plan["systems"]["lambdafs"]["sizes"]
     assert [size["clients"] for size in sizes] == [3, 1]
     assert [(run["benchmark"], run["labels"]["repetition"]) for run in sizes[0]["runs"]] == [
-        *(("write", number) for number in range(3)),
-        *(("stat", number) for number in range(3)),
+        *(("write", number) for number in (0, 1, 0, 2)),
+        *(("stat", number) for number in (0, 1, 0, 2)),
     ]
     assert [run["benchmark"] for run in plan["systems"]["hopsfs"]["prepare"]] == [
         "create_subtree",

@@ -5,7 +5,11 @@ import re
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.completeness import lost_namenode_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import RESTARTS, read_experiment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
+    OWN_STARTS,
+    RESTARTS,
+    read_experiment,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.lost_vms import compare_vms
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.progress import cost_so_far, progress
@@ -34,15 +38,15 @@ def experiment(tmp_path):
 def test_each_run_has_its_number_point_throughput_and_the_time_left(experiment):
     definition, runs, results = experiment
     lines = [progress(definition, results[: done + 1], run, "", NO_VMS) for done, run in enumerate(runs)]
-    # A run takes 2 minutes; the next point has a restart of 1 minute, a warm-up, and 90 s to scale
+    # A restart takes 1 minute, a warm-up and a run 2 minutes each, and scaling to the next point 90 s
     assert lines[0] == (
         "night, run 1 of 4: lambdafs, stat, clients 2, threads 8, repetition 1: 300.0 operations/s, valid; "
-        "about 11m left",
+        "about 17m left",
         3,
     )
     assert [re.search(r"run (\d) of 4.*; (.*) left", line).groups() for line, _left in lines[1:]] == [
-        ("2", "about 7m"),
-        ("3", "about 2m"),
+        ("2", "about 10m"),
+        ("3", "about 5m"),
         ("4", "no run"),
     ]
 
@@ -81,23 +85,29 @@ def test_every_run_of_the_spotify_workload_starts_from_restarted_namenodes(name,
 
 @pytest.mark.parametrize("system", ["lambdafs", "hopsfs_cache"])
 @pytest.mark.parametrize(
-    ("warmups", "warmup_trials", "cold"), [(0, 1, {1}), (1, 0, {0}), (0, 0, {1, 2})], ids=["trial", "run", "none"]
+    ("warmups", "warmup_trials", "cold"), [(0, 1, {1, 2}), (1, 0, {0}), (0, 0, {1, 2})], ids=["trial", "run", "none"]
 )
-def test_each_operation_at_each_point_starts_cold_and_its_warmup_serves_all_repetitions(
-    system, warmups, warmup_trials, cold
-):
+def test_each_repetition_starts_cold_and_has_its_own_warmup(system, warmups, warmup_trials, cold):
     text = (
         f"systems: {system}\nclients: [1, 2]\nrepetitions: 2\noperations: [stat, write]\nwarmups: {warmups}\n"
         f"settings: {{warmup_trials: {warmup_trials}}}\n"
     )
     runs = runs_of({**read_experiment(text.encode(), "x.yml"), "deployment": {}}, system)
     assert [run["starts_cold"] for run in runs] == [run["labels"]["repetition"] in cold for run in runs]
+    assert sum(run["starts_cold"] for run in runs) == 2 * 2 * 2
 
 
-@pytest.mark.parametrize(("name", "is_kept"), [("mixed-trial", False), ("clients-trial", True)])
-def test_runs_that_inherited_namenodes_without_a_warmup_are_not_averaged_with_new_ones(name, is_kept):
+@pytest.mark.parametrize(
+    ("name", "lacking", "is_kept"),
+    [
+        ("mixed-trial", {RESTARTS, OWN_STARTS}, False),
+        ("mixed-trial", {OWN_STARTS}, True),
+        ("clients-trial", {OWN_STARTS}, False),
+    ],
+)
+def test_runs_that_inherited_their_namenodes_are_not_averaged_with_new_ones(name, lacking, is_kept):
     current = included(name)
-    earlier = {key: value for key, value in current.items() if key != RESTARTS}
+    earlier = {key: value for key, value in current.items() if key not in lacking}
     keys = [{key_of(run["labels"]) for run in all_measurements(one)} for one in (earlier, current)]
     assert keys[0] & keys[1] == (keys[0] if is_kept else set())
 
