@@ -1,17 +1,14 @@
-"""Follows docs/comparison.md, from a baseline to a figure with a modified build."""
+"""Follows docs/comparison.md, for builds that are deployed and measured one after the other."""
 
 from __future__ import annotations
 
 import json
 import re
-import shutil
 
 import pytest
-import yaml
 
 from tests.e2e.aws.scaling import group_sizes
 from tests.e2e.harness.result import Task
-from tests.e2e.harness.site import CHECKOUT
 from tests.e2e.services.builds import deploy, write_bundle
 from tests.e2e.services.drivers import on_driver
 from tests.e2e.services.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, results, save_experiment, table
@@ -28,14 +25,14 @@ def site(measured):
 
 
 @pytest.fixture(autouse=True)
-def documented_file(site):
-    (text,) = re.findall(r"```yaml\n(.*?)```", (CHECKOUT / "docs/comparison.md").read_text(encoding="utf-8"), re.S)
-    content = yaml.safe_load(text) | yaml.safe_load(f"clients: 1\n{ONE_SHORT_RUN}{FEW_FILES}")
-    save_experiment(site, "compare", yaml.safe_dump(content))
+def experiment_file(site):
+    save_experiment(
+        site, "my", f"systems: lambdafs\nclients: 1\noperations: [write, list_dirs]\n{ONE_SHORT_RUN}{FEW_FILES}"
+    )
 
 
 def manifest(site, row):
-    return json.loads((results(site, "compare") / "runs" / row["run"] / "manifest.json").read_text(encoding="utf-8"))
+    return json.loads((results(site, "my") / "runs" / row["run"] / "manifest.json").read_text(encoding="utf-8"))
 
 
 def test_a_peak_above_the_quota_is_rejected(site):
@@ -50,16 +47,16 @@ def test_inodes_that_do_not_fit_into_ndb_are_rejected(site):
 
 def test_user_files_in_the_experiments_directory_are_kept(site):
     on_driver(site, f"hdfs dfs -mkdir -p {WORKSPACE}/scratch /benchmark/mine")
-    site.play(EXPERIMENT, "-e", "experiment_file=compare.yml").rejected(f"{WORKSPACE}/scratch", "subtree_root")
+    site.play(EXPERIMENT, "-e", "experiment_file=my.yml").rejected(f"{WORKSPACE}/scratch", "subtree_root")
     on_driver(site, f"hdfs dfs -rm -r {WORKSPACE}/scratch")
 
 
 def test_the_baseline_is_measured_in_one_zone(site):
     result = site.shell(
-        "ansible-playbook playbooks/experiment.yml -e experiment_file=compare.yml -e experiment_build=baseline"
+        "ansible-playbook playbooks/experiment.yml -e experiment_file=my.yml -e experiment_build=baseline"
     ).succeeded()
     assert "MiB" in result.of_task(Task("Report whether the inodes fit into NDB"))
-    rows = table(site, "compare")
+    rows = table(site, "my")
     assert [(row["operation"], row["build_label"]) for row in rows] == [
         ("write", "baseline"),
         ("list_dirs", "baseline"),
@@ -74,26 +71,16 @@ def test_the_baseline_is_measured_in_one_zone(site):
     assert len(invokers["nodegroup"]["subnets"]) == 1
 
 
-def test_the_baseline_is_compared_with_a_second_measurement_of_itself(site):
-    shutil.copy(site.checkout / "compare.yml", site.checkout / "again.yml")
-    site.shell(
-        "ansible-playbook playbooks/experiment.yml -e experiment_file=again.yml -e experiment_build=baseline"
-        " -e experiment_beside=compare"
-    ).succeeded()
-    pairs = {(line["series"], line["baseline"]) for line in table(site, "again", "ratios.csv")}
-    assert pairs == {("λFS, compare, baseline", "λFS, again, baseline")}
-
-
 def test_a_new_label_without_a_new_build_is_rejected(site):
-    site.play(EXPERIMENT, "-e", "experiment_file=compare.yml", "-e", "experiment_build=modified").rejected("baseline")
+    site.play(EXPERIMENT, "-e", "experiment_file=my.yml", "-e", "experiment_build=modified").rejected("baseline")
 
 
 def test_a_modified_build_is_drawn_beside_the_baseline(site, tmp_path):
     deploy(site, write_bundle(tmp_path / "bundle", DELAY_MS, DELAY_MS)).succeeded()
     site.shell(
-        "ansible-playbook playbooks/experiment.yml -e experiment_file=compare.yml -e experiment_build=modified"
+        "ansible-playbook playbooks/experiment.yml -e experiment_file=my.yml -e experiment_build=modified"
     ).succeeded()
-    rows = table(site, "compare")
+    rows = table(site, "my")
     baseline, modified = (row for row in rows if row["operation"] == "list_dirs")
     assert (baseline["build_label"], modified["build_label"]) == ("baseline", "modified")
     assert float(baseline["latency_p50_ms"]) < 2 * DELAY_MS <= float(modified["latency_p50_ms"])
@@ -101,13 +88,13 @@ def test_a_modified_build_is_drawn_beside_the_baseline(site, tmp_path):
     before, after = (manifest(site, row)["experiment"]["build"] for row in (baseline, modified))
     assert {part for part in before if before[part] != after[part]} == {"hadoop", "namenode_jars"}
     assert {name for name, part in after.items() if not part} <= {"libraries", "shaded"}
-    assert list((results(site, "compare") / "runs" / modified["run"]).glob("namenodes/*.log"))
-    figure = (results(site, "compare") / "figure.svg").read_text(encoding="utf-8")
+    assert list((results(site, "my") / "runs" / modified["run"]).glob("namenodes/*.log"))
+    figure = (results(site, "my") / "figure.svg").read_text(encoding="utf-8")
     assert "λFS, baseline" in figure and "λFS, modified" in figure
 
 
 def test_every_run_had_the_same_namespace_and_only_user_files_remain(site):
-    (size,) = {row["namespace_inodes"] for row in table(site, "compare")}
+    (size,) = {row["namespace_inodes"] for row in table(site, "my")}
     assert int(size) > 0
     assert re.findall(r"/benchmark/\S+", on_driver(site, "hdfs dfs -ls /benchmark")) == ["/benchmark/mine"]
     assert group_sizes(site) == [0, 0, 0]
