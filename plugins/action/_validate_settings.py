@@ -92,7 +92,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             problems += profile_problems(profile, os.environ.get("AWS_PROFILE"))
 
         sources = upstream_sources(variables)
-        settings, value_problems = self._settings(specs[SETTINGS_ROLE], variables, sources)
+        settings, value_problems = typed_settings(self._templar, specs[SETTINGS_ROLE], variables, sources)
         problems += value_problems
         for role, options in specs.items():
             if role != SETTINGS_ROLE:
@@ -127,40 +127,41 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             result["msg"] = f"{len(settings)} settings are valid"
         return result
 
-    def _settings(
-        self, options: Options, variables: dict[str, Any], sources: dict[str, str]
-    ) -> tuple[dict[str, Any], list[str]]:
-        """The settings whose values have the declared type, and a message for each of the others.
 
-        ``sources`` has the upstream name of each setting that takes its value from an upstream variable.
-        """
-        settings: dict[str, Any] = {}
-        problems: list[str] = []
-        for name, spec in options.items():
-            if name not in variables:
-                continue
-            try:
-                value = plain(self._templar.template(variables[name]))
-            except AnsibleError as error:
-                reason = " ".join(str(error).split())
-                problems.append(f"{name} has no value ({reason}); expected {spec.get('type', 'str')}; correct it")
-                continue
-            source = sources.get(name)
-            if source and (problem := upstream_value_problem(source, plain(self._templar.template(variables[source])))):
-                problems.append(problem)
-                continue
-            if is_optional(name, spec):
-                value = or_empty(value)
-            if spec.get("type") in TEXT_READERS:
-                value = TEXT_READERS[spec["type"]](value)
-            outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
-            if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=False):
-                problems.append(value_problem(name, value, spec))
-            elif spec.get("type") == "path":
-                settings[name] = local_path(value)
-            else:
-                settings[name] = outcome.validated_parameters[name]
-        return settings, problems
+def typed_settings(
+    templar: Any, options: Options, variables: dict[str, Any], sources: dict[str, str]
+) -> tuple[dict[str, Any], list[str]]:
+    """The settings whose values have the declared type, and a message for each of the others.
+
+    ``sources`` has the upstream name of each setting that takes its value from an upstream variable.
+    """
+    settings: dict[str, Any] = {}
+    problems: list[str] = []
+    for name, spec in options.items():
+        if name not in variables:
+            continue
+        try:
+            value = plain(templar.template(variables[name]))
+        except AnsibleError as error:
+            reason = " ".join(str(error).split())
+            problems.append(f"{name} has no value ({reason}); expected {spec.get('type', 'str')}; correct it")
+            continue
+        source = sources.get(name)
+        if source and (problem := upstream_value_problem(source, plain(templar.template(variables[source])))):
+            problems.append(problem)
+            continue
+        if is_optional(name, spec):
+            value = or_empty(value)
+        if spec.get("type") in TEXT_READERS:
+            value = TEXT_READERS[spec["type"]](value)
+        outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
+        if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=False):
+            problems.append(value_problem(name, value, spec))
+        elif spec.get("type") == "path":
+            settings[name] = local_path(value)
+        else:
+            settings[name] = outcome.validated_parameters[name]
+    return settings, problems
 
 
 def unknown_settings(names: set[str], specs: Mapping[str, Options]) -> list[str]:
