@@ -204,7 +204,7 @@ def reported_value(value: Any) -> float | str | None:
 
 def value_text(value: float | str | None) -> str:
     """A result of `reported_value` for readers."""
-    return "any" if value is None else value if isinstance(value, str) else f"{value:.10g}"
+    return "any" if value is None else value if isinstance(value, str) else f"{value:.15g}"
 
 
 def axis_of(definition: Definition) -> tuple[str, list[Any]]:

@@ -268,7 +268,7 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         axes.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5) if values[-1] / values[0] <= 1000 else (1,)))
         axes.xaxis.set_minor_locator(NullLocator())
     # The default for a logarithmic axis writes formulas, which STYLE does not parse
-    axes.xaxis.set_major_formatter("{x:.10g}")
+    axes.xaxis.set_major_formatter("{x:.15g}")
     if len(values) <= _MAX_TICKS:
         axes.set_xticks(values)
 
@@ -380,7 +380,7 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
     elif min(values) > 0 and max(values) / min(values) > FACTOR_OF_LOGARITHM:
         axes.set_yscale("log")
         axes.yaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
-        axes.yaxis.set_major_formatter("{x:,.10g}")
+        axes.yaxis.set_major_formatter("{x:,.15g}")
         axes.yaxis.set_minor_locator(NullLocator())
     else:
         axes.set_ylim(0, axes.dataLim.y1 * 1.05)
