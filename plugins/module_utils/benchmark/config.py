@@ -4,9 +4,13 @@
 
 from __future__ import annotations
 
+import math
+import re
 from collections.abc import Mapping
 from decimal import Decimal, InvalidOperation
 from typing import Any
+
+from ..common.java_value import as_text
 
 Settings = Mapping[str, Any]
 
@@ -42,6 +46,8 @@ PARETO = {
 }
 DISTRIBUTION = "interleaved.bm.iat.distribution"
 _OWN_NAMES = {name for name, _least in NUMBERS.values()} | {*OPERATIONS.values(), *PARETO.values(), DISTRIBUTION}
+# Java reads workload.yaml as Latin-1, drops the spaces before a value, and takes a backslash as an escape
+_LITERAL = re.compile(r"(?! )[ -\[\]-~]*")
 
 
 def benchmark_config(facts: Settings) -> dict[str, Any]:
@@ -72,7 +78,7 @@ def benchmark_workload(settings: Settings) -> dict[str, str]:
     properties |= {name: str(settings[key]) for key, name in PARETO.items()}
     shares = settings["workload_percentages"]
     properties |= {name: str(shares.get(operation, 0)) for operation, name in OPERATIONS.items()}
-    return properties | {str(name): str(value) for name, value in settings["workload_extra"].items()}
+    return properties | {str(name): as_text(value) for name, value in settings["workload_extra"].items()}
 
 
 def workload_problems(settings: Settings) -> list[str]:
@@ -103,6 +109,12 @@ def workload_problems(settings: Settings) -> list[str]:
             f"benchmark_workload_extra holds {', '.join(named)}, expected none of these:"
             " they have settings of their own"
         )
+    found += [
+        f"benchmark_workload_extra has {name} {value!r}, expected a number, a boolean, or one line of ASCII text"
+        " without a backslash or a leading space: correct it"
+        for name, value in settings["workload_extra"].items()
+        if not _is_literal(value)
+    ]
     return found + share_problems(settings["workload_percentages"])
 
 
@@ -127,6 +139,13 @@ def share_problems(shares: Mapping[str, Any]) -> list[str]:
     if total != 100:
         found.append(f"{name} add up to {total}, expected 100: correct one of them")
     return found
+
+
+def _is_literal(value: object) -> bool:
+    """Whether the utility reads the value as it is written."""
+    if isinstance(value, str):
+        return _LITERAL.fullmatch(value) is not None
+    return isinstance(value, int) or (isinstance(value, float) and math.isfinite(value))
 
 
 def _number(value: object) -> Decimal | None:

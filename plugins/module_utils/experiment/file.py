@@ -38,6 +38,7 @@ from .axis import (
     reported_value,
 )
 from .properties import is_property, property_problem
+from .typed_values import load_as_typed
 from .variants import VARIANTS, variant_form_problems, variant_problems, variants_of, with_settings
 
 # System of an experiment: the file system whose VMs and utility it runs on
@@ -52,7 +53,6 @@ MAX_BYTES = 65_536
 # The directory of the results with what repeats the experiment, and its copy of the file
 REPEAT, REPEATED_FILE = "repeat", "experiment.yml"
 _MAX_DEPTH, _MAX_VALUES, _MAX_RUNS = 10, 10_000, 10_000
-_QUOTED_NUMBER = re.compile(r"\s*[0-9]{1,18}(\.[0-9]{1,18})?\s*")
 # hdfs dfs expands these, and would delete other directories than the experiment's
 _GLOB = re.compile(r"[*?\[\]{}\\]|/\.\.?(/|$)")
 ROLE_DEFAULTS = Path(__file__).resolve().parents[3] / "roles" / "benchmark" / "defaults" / "main.yml"
@@ -142,7 +142,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
     Raises:
         ExperimentError: something in it cannot be used.
     """
-    given = {key: value if key == "name" else _unquoted(value) for key, value in parsed(content, file_name).items()}
+    given = parsed(content, file_name)
     problems = list(form_problems(given))
     if problems:
         raise ExperimentError([f"{file_name}: {problem}" for problem in problems])
@@ -182,7 +182,7 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
         raise ExperimentError([f"{file_name} is too large, expected at most {MAX_BYTES} bytes: shorten it"])
     try:
         excess = _excess(content)
-        found = None if excess else yaml_load(content)
+        found, ambiguous = (None, []) if excess else load_as_typed(content)
     except yaml.reader.ReaderError as error:
         place = f"byte {error.character:#04x} at {error.position}"
         raise ExperimentError([f"{file_name} has {place}, expected UTF-8: save it in that encoding"]) from error
@@ -192,6 +192,8 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
         raise ExperimentError([f"{file_name} {excess}: simplify it"])
     if repeated := repeated_key_problems(content, file_name):
         raise ExperimentError(repeated)
+    if ambiguous:
+        raise ExperimentError([f"{file_name}: {problem}" for problem in ambiguous])
     if not isinstance(found, Mapping):
         kind = "nothing" if found is None else f"a {type(found).__name__}"
         raise ExperimentError([f"{file_name} holds {kind}, expected keys such as operations and clients: see the docs"])
@@ -230,18 +232,6 @@ def _excess(content: bytes) -> str:
         if values > _MAX_VALUES:
             return f"has too many values, expected at most {_MAX_VALUES} with its aliases expanded"
     return ""
-
-
-def _unquoted(value: Any) -> Any:
-    """The value with each quoted number converted, so that "3" and 3 describe the same runs."""
-    if isinstance(value, Mapping):
-        # The utility gets its extra properties as they are written
-        return {key: entry if key == "workload_extra" else _unquoted(entry) for key, entry in value.items()}
-    if isinstance(value, list):
-        return [_unquoted(entry) for entry in value]
-    if isinstance(value, str) and (match := _QUOTED_NUMBER.fullmatch(value)):
-        return float(value) if match[1] else int(value)
-    return value
 
 
 def listed(value: Any) -> list[Any]:
