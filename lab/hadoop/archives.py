@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import importlib.util
+from collections.abc import Sequence
 from pathlib import Path
 
 from lab.errors import LabError
 from lab.files import write_atomically
 from lab.hadoop import java, namenode_image, own_builds, packing
 from lab.hadoop.behavior import CLIENT, class_file
+from lab.hadoop.config_keys import PROPERTIES, keys_class
 from lab.hadoop.hdfs_command import NAMENODES
 from lab.hadoop.native import LIBRARY as NDB_CLIENT
 from lab.hadoop.packing import Entry
@@ -35,6 +37,7 @@ _PACKAGE = "com/gmail/benrcarver/distributed"
 _NOT_ON_VMS = {
     "action_containers.py",
     "archives.py",
+    "config_keys.py",
     "membership.py",
     "namenode.py",
     "namenode_handler.py",
@@ -47,13 +50,16 @@ _BUNDLED = ("pymysql", "kazoo")
 _TEST_DIRECTORIES = {"tests", "testing", "__pycache__"}
 
 
-def contents(has_client: bool = False, client_ms: int = 0, namenode_ms: int = 0) -> dict[str, bytes]:
+def contents(
+    has_client: bool = False, client_ms: int = 0, namenode_ms: int = 0, properties: Sequence[str] = ()
+) -> dict[str, bytes]:
     """The content of each fake archive, by name.
 
     Args:
         has_client: whether the distributions include the fake NDB client library.
         client_ms: the time that λFS's client adds to each operation.
         namenode_ms: the time that λFS's NameNode jar adds to each invocation.
+        properties: the names that this build adds to λFS's jar.
     """
     library = packing.jar(_library())
     jdk = {
@@ -68,6 +74,8 @@ def contents(has_client: bool = False, client_ms: int = 0, namenode_ms: int = 0)
         "README": Entry(_file("README-benchmark")),
     }
     classes = {"lambdafs": _client(client_ms) | class_file(namenode_image.MAIN_CLASS, namenode_ms), "hopsfs": _client()}
+    classes["lambdafs"] |= keys_class([*PROPERTIES["lambdafs"], *properties])
+    classes["hopsfs"] |= keys_class(PROPERTIES["hopsfs"])
     packed = [
         *(
             packing.tarball(f"hadoop-{version}", _distribution(system, version, library, has_client, classes[system]))

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import subprocess
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_build import own_jars
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_classes import (
     LAMBDAFS_CLASS,
     namenode_command,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.jar_properties import nearest_names
 
 from lab.hadoop import archives
 from lab.hadoop.shared_objects import shared_object
@@ -158,3 +161,11 @@ def test_background_namenodes_use_the_hopsfs_class(unpacked: Path, tmp_path: Pat
     assert expected in ended.stderr
     status = run(unpacked, hdfs, "--daemon", "status", "namenode", HADOOP_PID_DIR=str(tmp_path))
     assert (status.returncode, status.stdout) == (3, "namenode is not running.\n")
+
+
+def test_the_jars_have_the_properties_that_the_fakes_read(unpacked: Path) -> None:
+    sources = "".join(path.read_text(encoding="utf-8") for path in Path(archives.__file__).parent.glob("*.py"))
+    read = set(re.findall(r'\.(?:text|number|flag|get)\("((?:dfs|fs|serverless|metadatacache)\.[\w.-]+)"', sources))
+    jars = [jar for home in unpacked.glob("hadoop-*") for jar in own_jars(home)]
+    assert len(read) > 10
+    assert nearest_names(read, jars) == sorted(read)
