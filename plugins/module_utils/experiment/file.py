@@ -39,7 +39,7 @@ from .axis import (
 )
 from .properties import is_property, property_problem
 from .typed_values import load_as_typed
-from .variants import VARIANTS, variant_form_problems, variant_problems, variants_of, with_settings
+from .variants import PROPERTIES, VARIANTS, variant_form_problems, variant_problems, variants_of, with_settings
 
 # System of an experiment: the file system whose VMs and utility it runs on
 PLATFORMS: Mapping[str, str] = {LAMBDAFS: LAMBDAFS, HOPSFS: HOPSFS, HOPSFS_CACHE: HOPSFS}
@@ -49,6 +49,8 @@ FORMAT = 3
 RESTARTS = "restarts"
 # A key that definitions up to release 0.10.0 lack: repetitions with a warm-up shared their NameNodes
 OWN_STARTS = "own_starts"
+# The key with the properties that no jar has, because the code composes their names
+DECLARED = "declared_properties"
 MAX_BYTES = 65_536
 # The directory of the results with what repeats the experiment, and its copy of the file
 REPEAT, REPEATED_FILE = "repeat", "experiment.yml"
@@ -66,6 +68,7 @@ KEYS = (
     "clients",
     "axis",
     VARIANTS,
+    DECLARED,
     DEPLOYMENTS,
     *NUMBERS,
     "settings",
@@ -102,6 +105,7 @@ SETTINGS: Mapping[str, tuple[str, ...]] = {
 # Settings that do not influence what a run measures
 LIMITS = ("timeout", "max_failed_percent")
 COMMON = ("heap_gib", *LIMITS)
+_RUN_SETTINGS = (*COMMON, *(key for need in SETTINGS if need != "subtree" for key in SETTINGS[need]))
 # The benchmarks that print a result; the others create their input
 MEASURED = tuple(name for name, benchmark in BENCHMARKS.items() if benchmark.done)
 CREATING_FILES = tuple(name for name in MEASURED if BENCHMARKS[name].creates_files)
@@ -161,6 +165,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         "clients": sorted(listed(given.get("clients", 0))),
         "axis": axis,
         **({VARIANTS: variants_of(given[VARIANTS])} if VARIANTS in given else {}),
+        **({DECLARED: listed(given[DECLARED])} if given.get(DECLARED) else {}),
         "namenode_deployments": axis.get(DEPLOYMENTS, []),
         **{key: given.get(key, default) for key, (default, _least) in NUMBERS.items()},
         "operations": {name: settings_of(name, {**common, **(own or {})}) for name, own in operations.items()},
@@ -169,7 +174,9 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         **({SCALE_OUT: True} if given.get(SCALE_OUT) else {}),
     }
     if "paper_figure" in given and (workload := definition["operations"].get("random_workload")):
-        workload["workload_extra"] = {SEED: PAPER_SEED, **workload["workload_extra"]}
+        for own in (workload, *(variant.get("settings", {}) for variant in definition.get(VARIANTS, {}).values())):
+            if "workload_extra" in own:
+                own["workload_extra"] = {SEED: PAPER_SEED, **own["workload_extra"]}
     problems = list(value_problems(definition))
     if problems:
         raise ExperimentError([f"{file_name}: {problem}" for problem in problems])
@@ -272,7 +279,11 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
     if "axis" in given:
         yield from _axis_form_problems(given)
     if VARIANTS in given:
-        yield from variant_form_problems(given[VARIANTS])
+        yield from list(variant_form_problems(given[VARIANTS])) or (
+            problem
+            for name, variant in variants_of(given[VARIANTS]).items()
+            for problem in _mapping_problems(f"{VARIANTS}.{name}.settings", variant.get("settings", {}))
+        )
     if "paper_figure" in given and not (is_number(figure := given["paper_figure"], 0) and figure in _PAPER_FIGURES):
         yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
     if not isinstance(scale_out := given.get(SCALE_OUT, False), bool):
@@ -300,12 +311,14 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
                 for key in own or {}
                 if key not in expected
             )
-            yield from (
-                f"{place}.{key} is {value!r}, expected values by their names: correct it"
-                for key, value in (own or {}).items()
-                if isinstance(setting_defaults().get(key), Mapping)
-                and not (isinstance(value, Mapping) and all(isinstance(name, str) for name in value))
-            )
+            yield from _mapping_problems(place, own or {})
+
+
+def _mapping_problems(place: str, settings: Mapping[str, Any]) -> Iterator[str]:
+    for key, value in settings.items():
+        is_mapping = isinstance(value, Mapping) and all(isinstance(name, str) for name in value)
+        if isinstance(setting_defaults().get(key), Mapping) and not is_mapping:
+            yield f"{place}.{key} is {value!r}, expected values by their names: correct it"
 
 
 def _axis_form_problems(given: Mapping[str, Any]) -> Iterator[str]:
@@ -314,8 +327,7 @@ def _axis_form_problems(given: Mapping[str, Any]) -> Iterator[str]:
         yield f"axis is {axis!r}, expected one setting with its values, such as {{threads: [8, 16]}}: correct it"
         return
     ((name, values),) = ((key, listed(value)) for key, value in axis.items())
-    keys = (*COMMON, *(key for need in SETTINGS if need != "subtree" for key in SETTINGS[need]))
-    known = [*(key for key in keys if key not in LIMITS and REALS.accepts(setting_defaults()[key])), *DEPLOYMENT_AXES]
+    known = [*filter(_can_be_axis, _RUN_SETTINGS), *DEPLOYMENT_AXES]
     expected = varied.values if (varied := deployment_axis(name)) else REALS
     if name not in known and not is_property(name):
         yield f"axis has {name!r}, expected one of {', '.join(known)}, or a Hadoop property: correct it"
@@ -328,6 +340,10 @@ def _axis_form_problems(given: Mapping[str, Any]) -> Iterator[str]:
     for key in (DEPLOYMENTS, HOPSFS_NAMENODES):
         if key in given and key in (name, DEPLOYMENTS):
             yield f"both axis and {key} are given, expected one of them: remove {key}"
+
+
+def _can_be_axis(setting: str) -> bool:
+    return setting not in LIMITS and REALS.accepts(setting_defaults()[setting])
 
 
 def settings_of(name: str, given: Mapping[str, Any]) -> dict[str, Any]:
@@ -347,6 +363,9 @@ def value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     runs = points * definition["repetitions"] * (1 + definition["warmups"])
     if runs > _MAX_RUNS:
         yield f"the experiment has too many runs, expected at most {_MAX_RUNS}: lower repetitions, warmups or clients"
+        return
+    if misnamed := list(_name_problems(definition)):
+        yield from misnamed
         return
     yield from _axis_problems(definition)
     yield from variant_problems(definition)
@@ -374,6 +393,40 @@ def value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
         yield f"prepare: subtree_root is {root!r}, expected a path without wildcards, '.' and '..': correct it"
     if not found and not operation_problems:
         yield from dict.fromkeys(problem for point in measured for problem in path_problems(point))
+
+
+def properties_of(definition: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Each property that the file sets, after the name of its variant, which is empty for the axis."""
+    if is_property(name := axis_of(definition)[0]):
+        yield "", name
+    for variant, own in definition.get(VARIANTS, {}).items():
+        yield from ((variant, name) for name in own.get(PROPERTIES, ()))
+
+
+def place_of(variant: str) -> str:
+    """What messages call the place of a result of `properties_of`."""
+    return f"{VARIANTS}.{variant}.{PROPERTIES}" if variant else "axis"
+
+
+def _name_problems(definition: Mapping[str, Any]) -> Iterator[str]:
+    """The declarations that have no effect, and the dotted names that mean a part of the file."""
+    declared, used = definition.get(DECLARED, []), [name for _variant, name in properties_of(definition)]
+    for name in declared:
+        if name not in used:
+            yield f"{DECLARED} has {name!r}, expected a property on the axis or of a variant: correct or remove it"
+    for variant, name in properties_of(definition):
+        parts = name.removeprefix("benchmark_").split(".")
+        if name in declared or parts[0] not in (*KEYS, *_RUN_SETTINGS):
+            continue
+        setting = next((part for part in reversed(parts) if part in _RUN_SETTINGS), "")
+        if not setting or parts[0] == "prepare":
+            advice = "measure each value with a file of its own"
+        elif _can_be_axis(setting) and not variant:
+            advice = f"use the axis {setting}"
+        else:
+            whole = "all of " if isinstance(setting_defaults()[setting], Mapping) else ""
+            advice = f"set {whole}{setting} in the settings of {'the' if variant else 'each'} variant"
+        yield f"{place_of(variant)} has {name}, which is a part of this file, expected a property of Hadoop: {advice}"
 
 
 def _axis_problems(definition: Mapping[str, Any]) -> Iterator[str]:

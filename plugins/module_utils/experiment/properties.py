@@ -8,8 +8,9 @@ import re
 from fnmatch import fnmatchcase
 
 from ..benchmark.manifest import SECRET
+from ..file_system.jar_properties import PROPERTY_NAME
 
-_NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]*(\.[A-Za-z0-9_-]+)+")
+_NAME = re.compile(PROPERTY_NAME)
 _NEEDED = (
     "dfs.namenode.http-address*",
     "dfs.namenode.rpc-address*",

@@ -31,6 +31,8 @@ TYPED += ["2027-01-09", "4", "'4'", "0.5"]
 # The file with one value of a property
 PLACES = {
     "axis": LAMBDAFS + "axis:\n  a.b:\n  - VALUE\n",
+    "variant": LAMBDAFS + "variants:\n  one:\n    properties:\n      a.b: VALUE\n",
+    "variant's settings": WORKLOAD + "variants:\n  one:\n    settings:\n      workload_extra:\n        a.b: VALUE\n",
     "settings": WORKLOAD + "settings:\n  workload_extra:\n    a.b: VALUE\n",
     "operation": "clients: 1\noperations:\n  random_workload:\n    workload_extra:\n      a.b: VALUE\n",
 }
@@ -38,10 +40,8 @@ PLACES = {
 
 def written(text):
     """The value of a.b for the file on the host, after a task has passed it on."""
-    if "axis" in text:
-        found = points(text)[0]["properties"]
-    else:
-        found = benchmark_workload(points(text)[0]["runs"][0]["settings"])
+    run = points(text)[0]["runs"][0]
+    found = benchmark_workload(run["settings"]) if "workload_extra" in text else run["properties"]
     templar = Templar(DataLoader(), {"result": json.loads(json.dumps(found))})
     return as_text(templar.template(trust_as_template("{{ result }}"))["a.b"])
 
