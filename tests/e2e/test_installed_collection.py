@@ -74,7 +74,7 @@ def operator(site: Site) -> Iterator[Operator]:
 def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """What the researcher gives to a colleague: the bundle, and later the results in `copy`."""
     directory = tmp_path_factory.mktemp("published")
-    write_bundle(directory / "bundle", namenode_ms=1)
+    write_bundle(directory / "bundle", namenode_ms=1, properties=["serverless.my.knob"])
     return directory
 
 
@@ -154,8 +154,11 @@ def assert_swept(site: Site) -> None:
 
 
 def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
-    (project.directory / "knob.yml").write_text(SWEEP, encoding="utf-8")
     experiment = "ansible-playbook playbooks/experiment.yml -e experiment_file=knob.yml"
+    (project.directory / "knob.yml").write_text(SWEEP.replace("my.knob", "my.nob"), encoding="utf-8")
+    project.shell(experiment).rejected("serverless.my.knob")  # only the NameNodes' jar has it
+    (project.directory / "knob.yml").write_text(SWEEP, encoding="utf-8")
+    assert "4 runs" in project.shell("python scripts/check.py knob.yml").succeeded().output
     project.shell(experiment, "-e", '{"eks_openwhisk_namenode_jvm_options": []}').rejected("namenode_jvm_options")
     project.shell(experiment).succeeded()
     assert_swept(site)

@@ -25,7 +25,7 @@ def setup_commands() -> str:
 def translated(command: str) -> str:
     """A command of the manual with the installed names."""
     named = re.sub(r"(?<=ansible-playbook )(?:playbooks/)?(\w+)\.yml", r"lambdafs.cluster.\1", command)
-    return named.replace("python scripts/draw.py", 'python "$collection/scripts/draw.py"')
+    return re.sub(r"(?<=python )scripts/\w+\.py", r'"$collection/\g<0>"', named)
 
 
 @dataclass

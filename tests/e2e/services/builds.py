@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Sequence
 from pathlib import Path
 
 from lab.hadoop import archives, behavior, namenode_image, packing
@@ -13,11 +14,11 @@ from tests.e2e.services.openwhisk import Platform
 _ENVIRONMENT = "owdev-namenode-env"
 
 
-def write_bundle(directory: Path, client_ms: int = 0, namenode_ms: int = 0) -> Path:
-    """Write a bundle whose λFS client and NameNode jar each add this time to every request."""
+def write_bundle(directory: Path, client_ms: int = 0, namenode_ms: int = 0, properties: Sequence[str] = ()) -> Path:
+    """Write a bundle whose λFS client and NameNode jar each add this time to a request, with more properties."""
     directory.mkdir(parents=True, exist_ok=True)
     lines = []
-    for name, content in archives.contents(client_ms=client_ms, namenode_ms=namenode_ms).items():
+    for name, content in archives.contents(client_ms=client_ms, namenode_ms=namenode_ms, properties=properties).items():
         (directory / name).write_bytes(content)
         lines.append(f"{hashlib.sha256(content).hexdigest()}  {name}\n")
     (directory / "SHA256SUMS").write_text("".join(lines), encoding="ascii")
