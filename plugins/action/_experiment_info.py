@@ -11,6 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils.benchmark.config import LAMBDAFS
 from ..module_utils.benchmark.rate_limiter import UNTHROTTLED
 from ..module_utils.common.advice import file_advice
 from ..module_utils.experiment.builds import build_warnings, register_builds, register_variants
@@ -31,6 +32,7 @@ from ..module_utils.experiment.file import (
 from ..module_utils.experiment.matching import check_throughputs
 from ..module_utils.experiment.notices import moved_notices, stored_notices
 from ..module_utils.experiment.plan import estimate, paths_of, plan_of
+from ..module_utils.experiment.property_names import check_names, wanted_names
 from ..module_utils.experiment.results import read_results
 from ..module_utils.experiment.variant_files import identified, located, with_checksums
 from ..module_utils.file_system.hadoop_properties import WRITE_ONLY_DEPLOYMENTS
@@ -44,7 +46,12 @@ def _variant_files(definition: dict[str, Any], file: Path, given: dict[str, Any]
     variants = located(definition, file)
     if variants and given["build_label"]:
         raise ExperimentError([f"experiment_build is set, expected the variants in {file} to name the builds: omit it"])
-    return identified(variants, definition["systems"], decode(given["software_tags"])) if given["builds"] else {}
+    properties = wanted_names(definition)[LAMBDAFS]
+    return (
+        identified(variants, definition["systems"], decode(given["software_tags"]), properties)
+        if given["builds"]
+        else {}
+    )
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -65,6 +72,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "builds": {"type": "dict", "default": {}},
                 "build_label": {"type": "str", "default": ""},
                 "variants": {"type": "dict", "default": {}},
+                "property_names": {"type": "dict", "default": {}},
                 "software_tags": {"type": "dict", "default": {}},
                 "write_only_deployments": {"type": "int", "default": WRITE_ONLY_DEPLOYMENTS},
                 "clients": {"type": "dict", "default": {}},
@@ -82,6 +90,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
             variants = _variant_files(definition, file, given)
+            check_names(definition, given["property_names"], variants, str(file))
             definition = with_checksums(definition, variants)
             definition |= register_variants(definition, variants)
             earlier = has_earlier_format(stored) or has_earlier_mix(stored, definition)
@@ -119,6 +128,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "repeated_file": repeated_file(content, str(file), definition["name"]),
             "definition": definition,
             "variants": variants,
+            "wanted_names": wanted_names(definition),
             "folder": str(directory),
             "earlier_format": earlier,
             "earlier_folder": str(earlier_folder(directory)),

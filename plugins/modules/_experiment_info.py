@@ -38,6 +38,10 @@ options:
     description: The result of the same name of an earlier call in this run. Without it, the variants' files are read.
     type: dict
     default: {}
+  property_names:
+    description: The C(names) that M(lambdafs.cluster._hadoop_property_info) returns, for each of O(builds) to check.
+    type: dict
+    default: {}
   software_tags:
     description: The deployment's record of its software, with which the variants' bundles are compared.
     type: dict
@@ -66,6 +70,7 @@ EXAMPLES = "\n# Internal\n"
 #   figure_problem: Why no figure can be drawn, or an empty string.
 #   definition: The experiment with a value for every key, `deployment`, and all `builds` that it has measured.
 #   variants (with `builds`): The files of each variant, as `identified` describes them.
+#   wanted_names: By file system, the properties of the file to search its jars for.
 #   folder: The experiment's own directory.
 #   earlier_format: Whether the directory has results of a version that measured with other settings. They do not count
 #     as done, and the directory has to be moved before the experiment runs.

@@ -6,15 +6,16 @@ from __future__ import annotations
 
 import tarfile
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
 from typing import Any
 
 from ..benchmark.config import HOPSFS, LAMBDAFS
 from ..common.checksums import sha256_of
-from ..file_system.hadoop_build import describe_build, library_checksums, shaded_libraries
+from ..file_system.hadoop_build import describe_build, library_checksums, own_jars, shaded_libraries
 from ..file_system.hadoop_classes import members_of
+from ..file_system.jar_properties import nearest_names
 from ..file_system.namenode_jar import find_jar
 from ..file_system.staged_files import STAGE
 from ..settings.paths import local_path
@@ -54,32 +55,36 @@ def _absolute(path: str, directory: Path) -> Path:
     return Path(local_path(path)) if path.startswith(("~", "$")) else directory.absolute() / path
 
 
-def identified(variants: Mapping[str, Variant], systems: list[str], recorded: Files) -> dict[str, dict[str, Any]]:
+def identified(
+    variants: Mapping[str, Variant], systems: list[str], recorded: Files, properties: Collection[str] = ()
+) -> dict[str, dict[str, Any]]:
     """Describe the files of each located variant.
 
     Args:
         systems: those that the experiment measures.
         recorded: the files that the deployment remembers.
+        properties: the names to search their jars for.
 
     Returns:
         By name: `checksums`, which replace its paths in the definition; the `parts` of a build that it replaces;
         the `uploads` for the driver, of which the clients need the archives; and where a run finds them there,
-        as `jar`, `hadoop_home` and `benchmark_dir`.
+        as `jar`, `hadoop_home` and `benchmark_dir`. Its `names` are those that `check_names` needs.
 
     Raises:
         ExperimentError: a bundle is damaged, or differs in a part that a variant cannot change.
     """
     bundles = {path: _bundle(path) for path in {one[SOFTWARE] for one in variants.values() if SOFTWARE in one}}
     _check_fixed_parts({"the deployment": recorded, **dict(sorted(bundles.items()))}, systems)
-    software = {path: _software(path, bundle) for path, bundle in bundles.items()}
+    software = {path: _software(path, bundle, properties) for path, bundle in bundles.items()}
     found = {}
     for name, variant in variants.items():
-        own = software.get(variant.get(SOFTWARE), {"checksums": {}, "parts": {}, "uploads": []})
+        own = software.get(variant.get(SOFTWARE), {"checksums": {}, "parts": {}, "names": {}, "uploads": []})
         if JAR in variant:
             upload = _upload(variant[JAR], sha256_of(Path(variant[JAR])), is_archive=False)
             own = own | {
                 "checksums": own["checksums"] | {JAR: upload["checksum"]},
                 "parts": own["parts"] | {"namenode_jars": [upload["checksum"]]},
+                "names": own["names"] | {"namenode": nearest_names(properties, [Path(variant[JAR])])},
                 "uploads": [*own["uploads"], upload],
                 "jar": upload["path"],
             }
@@ -135,7 +140,7 @@ def _upload(source: str, checksum: str, is_archive: bool) -> dict[str, Any]:
     return {"source": source, "checksum": checksum, "path": path, "is_archive": is_archive}
 
 
-def _software(path: str, bundle: Files) -> dict[str, Any]:
+def _software(path: str, bundle: Files, properties: Collection[str]) -> dict[str, Any]:
     hadoop = _verified(bundle[file_names("hadoop", LAMBDAFS)[0]])
     with unpacked(Path(hadoop["source"]), "bin", "share/hadoop") as home:
         if not (jar := find_jar([home], _MAIN_CLASS)):
@@ -143,6 +148,7 @@ def _software(path: str, bundle: Files) -> dict[str, Any]:
         parts = {"hadoop": describe_build(home)["checksum"], "namenode_jars": [sha256_of(jar)]}
         parts |= {"libraries": library_checksums(home), "shaded": shaded_libraries(home)}
         found = {"hadoop_home": hadoop["path"], "jar": f"{hadoop['path']}/{jar.relative_to(home)}"}
+        names = {"hadoop": nearest_names(properties, own_jars(home)), "namenode": []}
     uploads = {"hadoop": hadoop}
     if name := next((name for name in file_names("benchmark", LAMBDAFS) if name in bundle), None):
         utility = uploads["benchmark"] = _verified(bundle[name])
@@ -152,7 +158,7 @@ def _software(path: str, bundle: Files) -> dict[str, Any]:
             parts["utility"] = sha256_of(directory / member)
         found["benchmark_dir"] = utility["path"]
     checksums = {SOFTWARE: {part: upload["checksum"] for part, upload in uploads.items()}}
-    return found | {"checksums": checksums, "parts": parts, "uploads": list(uploads.values())}
+    return found | {"checksums": checksums, "parts": parts, "names": names, "uploads": list(uploads.values())}
 
 
 def _verified(file: Mapping[str, str]) -> dict[str, Any]:

@@ -11,7 +11,7 @@ results:
   _eks_openwhisk_found_host: the host of the OpenWhisk API, from the Kubernetes Service
   _eks_openwhisk_git: the result of the chart's checkout
   _eks_openwhisk_jar_is_url: whether eks_openwhisk_namenode_jar is a URL
-  _eks_openwhisk_jars: the registered deployments and the expected checksum of their jar; defined after inspect_jars.yml
+  _eks_openwhisk_jars: the registered deployments, and their jar's expected checksum and given path; after inspect_jars.yml
   _eks_openwhisk_listed_releases: the result of helm list
   _eks_openwhisk_namenode_key: the secret key that the NameNodes require; empty if the release has none yet
   _eks_openwhisk_namenodes: the running NameNodes and the limit of each deployment; defined after status.yml

@@ -25,4 +25,5 @@
     _eks_openwhisk_jars:
       deployments: >-
         {{ __eks_openwhisk_registration.deployments | default(_eks_openwhisk_registered.deployments) | default([]) }}
+      path: "{{ __eks_openwhisk_jar.path }}"
       expected: "{{ __eks_openwhisk_jar.checksum or _driver_vm_jar.checksum | default('') }}"

@@ -69,11 +69,20 @@
     quiet: true
   when: __experiment_openwhisk is not skipped
 
+- name: Search the jars for the properties that the experiment sets
+  lambdafs.cluster._hadoop_property_info:
+    names: "{{ __experiment_file.wanted_names[driver_vm_system] }}"
+    home: "{{ __experiment_deployed_software.hadoop_home }}"
+    namenode_jar: "{{ hostvars['localhost']._eks_openwhisk_jars.path | default('') if driver_vm_system == 'lambdafs' else '' }}"
+  register: __experiment_search
+  when: __experiment_file.wanted_names[driver_vm_system] | length > 0
+
 - name: Record the build and the free data memory
   ansible.builtin.set_fact:
     __experiment_inspection:
       platform: "{{ driver_vm_system }}"
       build: "{{ lookup('lambdafs.cluster._redacted', value=__experiment_parts) }}"
+      property_names: "{{ __experiment_search.names | default({}) }}"
       free_bytes: "{{ __experiment_namespace.free_bytes }}"
   vars:
     __experiment_parts: >-

@@ -33,6 +33,7 @@
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
     build_label: "{{ experiment_build | lambdafs.cluster._or_empty | string }}"
+    property_names: "{{ __experiment_inspections | items2dict(key_name='platform', value_name='property_names') }}"
     software_tags: "{{ __lambdafs_software_tags | default({}) }}"
     write_only_deployments: "{{ lambdafs_write_only_deployments }}"
     clients:
