@@ -30,7 +30,7 @@ def test_the_manual_has_the_cost_of_each_included_experiment(tmp_path):
 
 @pytest.mark.slow
 def test_the_manual_shows_the_output(tmp_path):
-    ((arguments, output),) = re.findall(r"```console\n\$ python scripts/check.py (.*?)\n(.*?)```", MANUAL, re.DOTALL)
+    ((arguments, output),) = re.findall(r"python scripts/check.py (.*)\n```\n\n```text\n([^`]*)", MANUAL)
     assert shell(f"{CHECK} {arguments}", tmp_path, tmp_path).stdout.split() == output.split()
 
 
