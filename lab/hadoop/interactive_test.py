@@ -235,6 +235,9 @@ class Commander:
         others = self._leader.run(jobs[1:]) if self._leader else []
         if others:
             benchmark_work.info("distributed.Commander", f"Result queue contains {len(others)} distributed results.")
+        if workload and (others or self._is_lambda()):
+            for one in (*own, *others):
+                benchmark_work.info("distributed.Commander", f"Num Ops Performed   : {one.operations}")
         result = benchmark_work.combine([*own, *others])
         self._latencies += result.latencies
         return result

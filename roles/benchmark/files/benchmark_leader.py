@@ -32,10 +32,12 @@ IMPATIENCE = "Stop waiting early?"
 LEAVE = "0"
 # The utility reads this as a request to return to its menu, or as an invalid number, with the same effect
 ABORT = "abort"
-# What the utility prints when it aborts a benchmark; its exit code is 0 regardless
+# What the utility prints when it aborts a benchmark; its exit code is 0 regardless. A worker of the Spotify workload
+# continues after an exception, which counts as one failed operation
 FAILURES = re.compile(
-    r"Exception encountered:|ERROR: |Local result is null|Invalid (?:argument|option) specified|Could not find file"
-    r"|Aborting workload|Expected \d+ response|is NOT supported|Lost connection to follower"
+    r"(?<!RandomlyGeneratedWorkload - )Exception encountered:|ERROR: |Local result is null|Could not find file"
+    r"|Invalid (?:argument|option) specified|Aborting workload|Expected \d+ response|is NOT supported"
+    r"|Lost connection to follower"
 )
 _DEATH = re.compile(r'Exception in thread "main" ')
 _CONNECTED = re.compile(r"\[kryonet\] .*\bconnected: ")

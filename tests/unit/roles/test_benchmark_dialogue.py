@@ -31,10 +31,10 @@ UTILITY = "import sys; from lab.hadoop.interactive_test import main; sys.exit(ma
 
 
 class NameNode(socketserver.StreamRequestHandler):
-    """Has every path except /missing."""
+    """Has every path except those below /missing."""
 
     def handle(self) -> None:
-        found = json.loads(self.rfile.readline())["fsArgs"]["src"] != "/missing"
+        found = not json.loads(self.rfile.readline())["fsArgs"]["src"].startswith("/missing")
         self.wfile.write(json.dumps({"RESULT": {"length": 0} if found else None, "EXCEPTIONS": []}).encode() + b"\n")
 
 
@@ -111,3 +111,13 @@ def test_the_workload_logs_its_throughput_and_writes_latencies_by_operation(dire
     run(directory, "random_workload")
     assert load_of_vm(lines_of(directory / "leader.log"))[0].completed > 0
     assert "READ.txt" in {file.name for file in directory.glob("random_workload_data/*/*")}
+    samples = sum(len(file.read_bytes().splitlines()) for file in directory.glob("random_workload_data/*/*"))
+    assert check_logs(directory, 0, 0) == {"operations": {"successful": samples, "failed": 0}, "problems": []}
+
+
+def test_failed_operations_invalidate_a_run_of_the_workload(directory: Path) -> None:
+    workload = "interleaved.bm.duration: 2000\ninterleaved.read.files.percentage: 100\nbase.dir: /missing\n"
+    (directory / "workload.yaml").write_text(workload, encoding="utf-8")
+    run(directory, "random_workload")
+    found = check_logs(directory, 0, 1)
+    assert (min(found["operations"].values()) > 0, len(found["problems"])) == (True, 1), found

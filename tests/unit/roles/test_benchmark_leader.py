@@ -110,6 +110,14 @@ def test_an_exception_is_a_failure_though_the_exit_code_is_0(tmp_path: Path) -> 
     assert "the leader printed no 'THROUGHPUT', expected a result" in found["problems"]
 
 
+@pytest.mark.parametrize(("logger", "is_failure"), [("Commander", True), ("w.RandomlyGeneratedWorkload", False)])
+def test_an_exception_of_one_operation_of_the_workload_does_not_abort_it(logger: str, is_failure: bool) -> None:
+    dialogue = leader.Dialogue(26, [], "")
+    dialogue.choose()
+    dialogue.feed(f"10:00:01.000 [main] ERROR c.g.b.d.{logger} - Exception encountered:\n")
+    assert bool(dialogue.problems) == is_failure
+
+
 def test_an_unexpected_question_is_a_failure(tmp_path: Path) -> None:
     code, found = run(tmp_path, answers=["2"])
     assert code == 1
