@@ -77,8 +77,13 @@ def build_lines(report: Mapping[str, Any]) -> list[str]:
     return [*lines, *report.get("problems", []), *report.get("unrecorded", [])]
 
 
-def client_problems(results: Sequence[Build]) -> list[str]:
-    """Why a benchmark would not measure one deployed client. Each result has the name of its host in `item`."""
+def client_problems(results: Sequence[Build], expected: Build | None = None) -> list[str]:
+    """Why a benchmark would not measure one deployed client.
+
+    Args:
+        results: each has the name of its host in `item`.
+        expected: the `checksum` and the `program_checksum` that every host must have, if they are known.
+    """
     absent = {one["item"]: ", ".join(name for name, jar in one["classes"].items() if not jar) for one in results}
     problems = [
         f"{abridged(names, _SHOWN)}: no hadoop-*.jar in {results[0]['home']}/share/hadoop has {classes}, expected "
@@ -88,7 +93,13 @@ def client_problems(results: Sequence[Build]) -> list[str]:
     ]
     for part, key in (("Hadoop", "checksum"), ("benchmark utility", "program_checksum")):
         groups = _grouped({one["item"]: one[key] for one in results})
-        if len(groups) > 1:
+        if expected and (others := {found: names for found, names in groups.items() if found != expected[key]}):
+            problems.append(
+                f"{part} is {' and '.join(_where(*other) for other in others.items())}, expected"
+                f" {expected[key][:_DIGITS]}, which the results are labeled with: undo any manual change, and run the"
+                " experiment again"
+            )
+        elif len(groups) > 1:
             problems.append(_mixed(part, groups))
     return problems
 

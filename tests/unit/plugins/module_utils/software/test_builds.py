@@ -103,6 +103,14 @@ def test_a_benchmark_needs_the_same_client_and_utility_everywhere(old, new, tmp_
     assert behavior.CLIENT in client_problems([build(tmp_path, item="leader")])[0]
 
 
+@pytest.mark.parametrize("key", ["checksum", "program_checksum"])
+def test_an_experiment_needs_the_client_that_it_expects(old, key):
+    leader = build(old, item="leader")
+    assert client_problems([leader], leader) == []
+    (problem,) = client_problems([leader, leader | {"item": "follower", key: "ff"}], leader | {key: "ff"})
+    assert ("leader" in problem, "follower" in problem) == (True, False)
+
+
 def test_a_library_changes_with_its_classes_but_not_with_a_rebuild(tmp_path):
     def checksums(code, year):
         for name in ("common/hadoop-common-3.2", "hdfs/hadoop-hdfs-3.2", "hdfs/lib/hops-metadata-dal-3.2-SNAPSHOT"):
