@@ -8,16 +8,12 @@ DOCUMENTATION = r"""
 module: _benchmark_cleanup
 short_description: Internal. Remove the run directory of a benchmark
 description:
-  - Deletes the files that a benchmark writes, and the directory if it is then empty.
+  - Deletes the files that a benchmark writes, and the directory if it is then empty. Warns about other files.
 options:
   path:
     description: The run directory.
     type: path
     required: true
-  strict:
-    description: Whether other files are an error instead of a warning. Nothing is then deleted.
-    type: bool
-    default: false
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -41,13 +37,8 @@ from ..module_utils.vms.edits import Edit, apply_and_exit
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        argument_spec={"path": {"type": "path", "required": True}, "strict": {"type": "bool", "default": False}},
-        supports_check_mode=True,
-    )
+    module = AnsibleModule(argument_spec={"path": {"type": "path", "required": True}}, supports_check_mode=True)
     paths, problem = plan_removal(Path(module.params["path"]))
-    if problem and module.params["strict"]:
-        module.fail_json(msg=problem)
     if problem:
         module.warn(problem)
     apply_and_exit(module, map(Edit, paths))

@@ -52,14 +52,13 @@ EXAMPLES = "\n# Internal\n"
 
 import os
 import sys
-from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.benchmark.cpu_sampler import cpu_use_in, start, stop
 from ..module_utils.benchmark.upgrade_pause import pause_upgrades
 from ..module_utils.common.failure_message import reports_errors
-from ..module_utils.vms.transient_unit import UnitError
+from ..module_utils.vms.transient_unit import UnitError, runner
 
 
 @reports_errors
@@ -73,10 +72,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["started", "stopped"], "required": True},
         },
     )
-
-    def run(argv: Sequence[str]) -> str:
-        return str(module.run_command(list(argv), check_rc=True)[1])
-
+    run = runner(module)
     try:
         pause_upgrades(module.params["pause_seconds"], run)
     except UnitError as error:

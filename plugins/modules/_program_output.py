@@ -33,6 +33,7 @@ EXAMPLES = "\n# Internal\n"
 
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
+from ..module_utils.vms.program_output import program_output
 
 
 @reports_errors
@@ -45,14 +46,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    argv = module.params["argv"]
-    environment = {name: str(value) for name, value in module.params["environment"].items()}
-    code, output, errors = module.run_command(argv, cwd="/", environ_update=environment, expand_user_and_vars=False)
-    if code:
-        module.fail_json(
-            msg=f"{' '.join(argv)} exited with code {code} ({' '.join((errors or output).split())}), expected 0: "
-            "correct the cause on the host, or driver_vm_environment"
-        )
+    output, _errors = program_output(module, module.params["argv"], module.params["environment"])
     module.exit_json(changed=False, stdout=output)
 
 

@@ -84,7 +84,7 @@ from dataclasses import asdict
 
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
-from ..module_utils.vms.transient_unit import ARGUMENTS, UnitError, apply
+from ..module_utils.vms.transient_unit import ARGUMENTS, UnitError, apply, runner
 
 
 @reports_errors
@@ -94,9 +94,7 @@ def main() -> None:
         argument_spec=ARGUMENTS, required_if=[("state", "started", ["argv"])], supports_check_mode=True
     )
     try:
-        before, after = apply(
-            module.params, module.check_mode, lambda command: str(module.run_command(command, check_rc=True)[1])
-        )
+        before, after = apply(module.params, module.check_mode, runner(module))
     except UnitError as error:
         module.fail_json(msg=str(error))
     changed = module.params["state"] == "started" or (module.params["state"] == "stopped" and before != after)

@@ -41,7 +41,6 @@ HARMLESS = {
         "software_archive/transfer: _record_paths",
         *(f"software_archive/unpack: {key}" for key in ("_install_tree", "file", "loop", "unarchive")),
         "backup/main: debug",
-        "benchmark/run: debug",
         "benchmark/set_up: _record_paths",
         "benchmark/set_up: command",
         "benchmark/set_up: file",
@@ -74,7 +73,7 @@ HARMLESS = {
         "ndb_common/repository: assert",
         "preflight/main: assert",
     },
-    "the command in the plan is redacted": {"benchmark/fetch: _benchmark_log_info", "benchmark/fetch: copy"},
+    "the command in the plan is redacted": {"benchmark/store: _benchmark_record"},
 }
 OURS = "lambdafs.cluster."
 FILES = sorted([*ROLES.glob("*/tasks/*.yml"), *(ROOT / "playbooks").rglob("*.yml")])

@@ -57,7 +57,7 @@ def has_workload_end(file: Path) -> bool:
 
 
 def pending_problems(query: Mapping[str, Any]) -> list[str]:
-    """Why a run is invalid, given the result of `_openwhisk_namenodes_info`. Requests to a pending pod stall."""
+    """Why a run is invalid, given the query `pods` of `_openwhisk_benchmark`. Requests to a pending pod stall."""
     if query.get("skipped"):
         return []
     if "stayed_pending" not in query:

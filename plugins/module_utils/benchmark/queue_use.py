@@ -15,7 +15,7 @@ _ADVICE = "see the log of the queue and those of the NameNodes, and run verify.y
 
 
 def queue_outcome(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
-    """Entries of a run's outcome, given two results of the module `_openwhisk_queue_info`.
+    """Entries of a run's outcome, given the query `queue` of `_openwhisk_benchmark` before and after it.
 
     Returns:
         `problems`, which make the run invalid, and `queue` if it is known. A queue without counters is no problem: it

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a benchmark writes into its run directory on a host."""
+"""What a benchmark writes on a host: the files of its run directory, and the utility's results."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 
 from ..common.advice import abridged
@@ -40,3 +41,9 @@ def plan_removal(directory: Path) -> tuple[list[Path], str]:
         f"Found {abridged(list(map(str, others)), _SHOWN)}, which no benchmark has written; expected only a "
         f"benchmark's files in {directory}: move that away before the next benchmark"
     )
+
+
+def result_files(directory: Path, outputs: Iterable[str]) -> list[str]:
+    """The files below these subdirectories of the utility's, relative to it. The leader's key is a hidden one."""
+    found = (file for output in outputs for file in (directory / output).rglob("[!.]*"))
+    return sorted(str(file.relative_to(directory)) for file in found if file.is_file() and not file.is_symlink())

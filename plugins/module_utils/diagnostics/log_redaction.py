@@ -13,12 +13,10 @@ from ..common.replacement import replace_file
 _BLOCK_BYTES = 1 << 20
 
 
-def redact_log(log: Path, redactor: Redactor, check_mode: bool = False) -> bool:
-    """Return whether the log has a secret, and replace the file unless in check mode."""
-    has_secret = any(redactor.values(block) != block for block in _blocks(log))
-    if has_secret and not check_mode:
+def redact_log(log: Path, redactor: Redactor) -> None:
+    """Replace the file if it has a secret."""
+    if any(redactor.values(block) != block for block in _blocks(log)):
         replace_file(log, (redactor.values(block).encode(errors="surrogateescape") for block in _blocks(log)))
-    return has_secret
 
 
 def _blocks(log: Path) -> Iterator[str]:

@@ -14,6 +14,8 @@ from ..common.polling import poll
 from .state import parse_properties
 
 if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
     # Runs a command and returns its standard output; it reports a failed command itself
     Run = Callable[[Sequence[str]], str]
 else:
@@ -74,6 +76,11 @@ class Unit:
     result: str = ""
     exit_status: int = 0
     since: str = ""
+
+
+def runner(module: AnsibleModule) -> Run:
+    """Runs commands in a module, which fails if one does."""
+    return lambda argv: str(module.run_command(list(argv), check_rc=True)[1])
 
 
 def start_command(name: str, program: Program) -> list[str]:

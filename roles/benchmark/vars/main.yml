@@ -1,6 +1,5 @@
 ---
-__benchmark_leader_unit: lambdafs-benchmark-leader
-__benchmark_follower_unit: lambdafs-benchmark-follower
+__benchmark_units: {leader: lambdafs-benchmark-leader, follower: lambdafs-benchmark-follower}
 __benchmark_class: com.gmail.benrcarver.distributed.InteractiveTest
 __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
@@ -55,11 +54,6 @@ __benchmark_setup:
     mode: "0644"
     <<: *owner
 
-__benchmark_follower_directories:
-  - {path: "{{ benchmark_dir }}/output", <<: *directory}
-  - {path: "{{ benchmark_dir }}/random_workload_follower_data", <<: *directory}
-  - {path: "{{ benchmark_dir }}/output/..", <<: *directory}
-
 # The settings under the names that the filters expect
 __benchmark_settings:
   threads: "{{ benchmark_threads }}"
@@ -88,17 +82,24 @@ __benchmark_settings:
   workload_percentages: "{{ benchmark_workload_percentages }}"
   workload_extra: "{{ benchmark_workload_extra }}"
   workload_kill_interval: "{{ benchmark_workload_kill_interval }}"
-__benchmark_problems: >-
-  {{ benchmark_name | lambdafs.cluster._or_empty | lambdafs.cluster.benchmark_problems(benchmark_system, __benchmark_settings) }}
 
 _benchmark_client: "{{ __benchmark_builds.results[0] }}"
-__benchmark_vm_facts:
-  [ansible_distribution, ansible_distribution_version, ansible_kernel, ansible_processor_vcpus, ansible_memtotal_mb]
 
-# One run: its directories, programs and outcome
+# One run: its directories and programs
 __benchmark_run_dir: /var/tmp/lambdafs-benchmark
 __benchmark_hosts: "{{ [inventory_hostname] + benchmark_followers }}"
-__benchmark_units: [lambdafs-benchmark-leader, lambdafs-benchmark-follower]
+__benchmark_part: "{{ 'leader' if item == inventory_hostname else 'follower' }}"
+# Not with `default`, which would also hide an error in the value
+__benchmark_expected_client: "{{ _benchmark_experiment.client if 'client' in _benchmark_experiment | default({}) else {} }}"
+__benchmark_run_files:
+  leader:
+    benchmark_leader.py: "{{ lookup('ansible.builtin.file', 'benchmark_leader.py', rstrip=false) }}"
+    benchmark_namenodes.py: "{{ lookup('ansible.builtin.file', 'benchmark_namenodes.py', rstrip=false) }}"
+    plan.json: "{{ __benchmark_plan | to_nice_json }}\n"
+  follower: {}
+# Below benchmark_dir: the directories to create, which configure.yml does for the leader, and those to fetch
+__benchmark_directories: {leader: [], follower: [output, random_workload_follower_data, output/..]}
+__benchmark_outputs: {leader: [output, random_workload_data], follower: []}
 __benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
 # The results that an AWX job keeps on the driver, and their path there, which mirrors the state directory
 __benchmark_to_keep: "{{ _benchmark_to_keep | default(__benchmark_results) }}"
@@ -116,7 +117,7 @@ __benchmark_java:
   - "-Xmx{{ __benchmark_heap }}g"
   - "-Dlog4j.configuration=file:{{ benchmark_dir }}/src/main/resources/log4j.properties"
 __benchmark_class_path: >-
-  {{ [__benchmark_builds.results[0].class_path | join(':'),
+  {{ [__benchmark_inspected.results[0].class_path | join(':'),
       '.', benchmark_jar, benchmark_hadoop_home ~ '/share/hadoop/hdfs/lib/*',
       benchmark_hadoop_home ~ '/share/hadoop/common/lib/*', benchmark_conf_dir,
       benchmark_environment.HADOOP_CLASSPATH | default('')] | select | join(':') }}
@@ -133,49 +134,12 @@ __benchmark_leader_argv: >-
   {{ __benchmark_program + ['-y', benchmark_dir ~ '/config.yaml']
      + (['-f', '0', '-m'] if benchmark_followers else ['-n']) }}
 __benchmark_plan: >-
-  {{ benchmark_name | lambdafs.cluster._or_empty | lambdafs.cluster.benchmark_plan(benchmark_system, __benchmark_settings)
+  {{ __benchmark_run.menu
      | combine({'argv': __benchmark_leader_argv, 'directory': benchmark_dir, 'port': benchmark_port | int,
                 'hdfs_site': benchmark_conf_dir ~ '/hdfs-site.xml', 'ca_file': benchmark_openwhisk_ca,
                 'followers': benchmark_followers | length, 'follower_seconds': benchmark_follower_timeout | int}) }}
-__benchmark_unreachable: >-
-  {{ __benchmark_pings.results | selectattr('unreachable', 'defined') | selectattr('unreachable')
-     | map(attribute='item') }}
-__benchmark_lost: "{{ __benchmark_stopped.results | select('unreachable') | map(attribute='item.1') }}"
-__benchmark_missing: >-
-  {{ __benchmark_jars.results | rejectattr('stat.exists') | map(attribute='item') }}
-__benchmark_running: "{{ __benchmark_found.results | subelements('units') | selectattr('1.state', 'eq', 'running') }}"
-__benchmark_busy: >-
-  {{ __benchmark_running | map(attribute='1.name') | zip(__benchmark_running | map(attribute='0.item')) | map('join', ' on ')
-     | zip(__benchmark_running | map(attribute='1.since')) | map('join', ' since ') }}
-__benchmark_outcome: >-
-  {{ __benchmark_leader_outcome
-     | combine({'operations': __benchmark_logs.operations, 'problems': __benchmark_logs.problems, 'completeness_checked': true},
-               {'problems': __benchmark_cpu_samples.results | default([])
-                            | lambdafs.cluster._lost_namenode_problems(__benchmark_cpu_tiers.namenodes)},
-               {'problems': __benchmark_pods | lambdafs.cluster._pending_problems},
-               __benchmark_queue_before | default(__benchmark_queue_after)
-               | lambdafs.cluster._queue_outcome(__benchmark_queue_after), list_merge='append') }}
-# Whether the NameNodes cached metadata; null if that is unknown. HopsFS's clients and NameNodes read the same property
-__benchmark_cache: >-
-  {{ __benchmark_pods.has_cache | default(none) if benchmark_system == 'lambdafs'
-     else {'true': true, 'false': false}.get(__benchmark_written_outcome.properties['metadatacache.enabled'] | default('')) }}
-__benchmark_leader_outcome: >-
-  {{ __benchmark_written_outcome
-     | combine({'problems': lookup('lambdafs.cluster._redacted', value=__benchmark_written_outcome.problems)}
-               if __benchmark_written_outcome.problems | default([]) else {}) }}
-__benchmark_written_outcome: >-
-  {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined
-     else {'phase': 'not started', 'problems': ['the leader was not started']} }}
-# The result files that this run created; empty until the files of earlier runs were listed
-__benchmark_files: >-
-  {{ __benchmark_after.files | map(attribute='path')
-     | difference((__benchmark_before | default(__benchmark_after)).files | map(attribute='path')) }}
-__benchmark_setting_names: >-
-  {{ query('ansible.builtin.varnames', __benchmark_setting_pattern)
-     | reject('search', 'password|secret|auth_|private_key|public_key') | sort }}
-# The prefixes of the settings to record. Of a role that this playbook does not run, only the user's variables are defined
-__benchmark_setting_pattern: >-
-  ^(lambdafs|benchmark|driver_vm|zookeeper|ndb_common|ndb_mgmd|ndb_datanode|ndb_sql|aws_eks|eks_openwhisk|file_system|hopsfs_namenode)_
+__benchmark_periods: "{{ __benchmark_collected.results[0].outcome.periods | default([]) }}"
+__benchmark_uses_openwhisk: "{{ benchmark_system == 'lambdafs' and lambdafs_eks | bool }}"
 __benchmark_node_groups:
   core: {count: "{{ lambdafs_eks_core_count | int }}", instance_type: "{{ lambdafs_eks_core_instance_type }}"}
   invoker: {count: "{{ lambdafs_eks_invoker_count | int }}", instance_type: "{{ lambdafs_eks_invoker_instance_type }}"}
@@ -184,15 +148,9 @@ __benchmark_cpu_tiers:
   namenodes: "{{ __benchmark_tiers.namenode_hopsfs if benchmark_system == 'hopsfs' else [] }}"
   ndb: "{{ __benchmark_tiers.ndb_datanode }}"
   zookeeper: "{{ __benchmark_tiers.zookeeper if benchmark_system == 'lambdafs' else [] }}"
-# For how long no unattended upgrade starts. An experiment's pause lasts until its next run, so that all have the same Java
-__benchmark_pause_seconds:
-  started: "{{ benchmark_timeout | int + 1200 }}"
-  stopped: "{{ 1200 if _benchmark_experiment is defined else 0 }}"
-__benchmark_cpu_facts: >-
-  {{ __benchmark_cpu_tiers
-     | lambdafs.cluster._cpu_facts(__benchmark_cpu_samples.results,
-                                   [__benchmark_cpu_before | default(none), __benchmark_cpu_times.pods | default(none)],
-                                   __benchmark_leader_outcome.periods | default([]), hostvars) }}
+__benchmark_sampled_hosts: >-
+  {{ [__benchmark_cpu_tiers.values() | list, __benchmark_tiers.ndb_mgmd, __benchmark_tiers.ndb_sql] | flatten | unique
+     if __benchmark_run.is_measured else [] }}
 __benchmark_tiers:
   zookeeper: "{{ groups['zookeeper'] | default([]) }}"
   ndb_mgmd: "{{ groups['ndb_mgmd'] | default([]) }}"

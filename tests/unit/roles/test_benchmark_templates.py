@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 from typing import Any
 
 import pytest
@@ -89,7 +88,7 @@ def test_workload_is_yaml_and_java_properties_alike() -> None:
 @pytest.mark.parametrize(("changes", "option", "heap"), [({}, "-f 0 -m", 7), ({"benchmark_followers": []}, "-n", 2)])
 def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], option: str, heap: int) -> None:
     builds = {"results": [{"class_path": ["/hdfs.jar", "/common.jar"]}]}
-    variables = templar("lambdafs", benchmark_name="prewarm", __benchmark_builds=builds, **changes)
+    variables = templar("lambdafs", __benchmark_run={"menu": {"number": 10}}, __benchmark_inspected=builds, **changes)
     plan = variables.template(trust_as_template("{{ __benchmark_plan }}"))
     assert " ".join(plan["argv"]).endswith(
         " com.gmail.benrcarver.distributed.InteractiveTest -l 10.0.0.1 -p 8000"
@@ -97,34 +96,15 @@ def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], optio
     )
     assert plan["argv"][:3] == ["/opt/jdk/bin/java", f"-Xms{heap}g", f"-Xmx{heap}g"]
     assert plan["argv"][plan["argv"].index("-cp") + 1].startswith("/hdfs.jar:/common.jar:.:target/")
-    assert (plan["number"], plan["answers"]) == (10, ["8", "3072"])
+    assert plan["number"] == 10
     assert plan["followers"] == len(changes.get("benchmark_followers", ["i-1", "i-2"]))
 
 
 def test_leader_and_followers_may_write_where_they_run() -> None:
     found = templar("lambdafs", ansible_search_path=[str(ROLE)])
-    for name in ("__benchmark_setup", "__benchmark_follower_directories"):
-        owners = {entry["path"]: entry["owner"] for entry in found.template(trust_as_template("{{ " + name + " }}"))}
-        assert owners["/opt/lambdafs-benchmark/output/.."] == "ubuntu"
-
-
-def test_running_units_are_named_with_their_host() -> None:
-    units = [{"name": "leader", "state": "running", "since": "noon"}, {"name": "follower", "state": "absent"}]
-    variables = templar("lambdafs", __benchmark_found={"results": [{"item": "i-1", "units": units}]})
-    assert variables.template(trust_as_template("{{ __benchmark_busy }}")) == ["leader on i-1 since noon"]
-
-
-def test_too_many_failed_operations_are_a_problem_of_the_outcome() -> None:
-    content = base64.b64encode(b'{"phase": "ended", "problems": ["first"]}').decode()
-    logs = {"operations": {"successful": 0, "failed": 8}, "problems": ["second"]}
-    found = {
-        "__benchmark_logs": logs,
-        "__benchmark_pods": {"skipped": True},
-        "__benchmark_queue_after": {"skipped": True},
-    }
-    variables = templar("lambdafs", __benchmark_outcome_file={"content": content}, **found)
-    outcome = variables.template(trust_as_template("{{ __benchmark_outcome }}"))
-    assert (outcome["problems"], outcome["operations"]["failed"]) == (["first", "second"], 8)
+    owners = {entry["path"]: entry["owner"] for entry in found.template(trust_as_template("{{ __benchmark_setup }}"))}
+    assert owners["/opt/lambdafs-benchmark/output/.."] == "ubuntu"
+    assert "output/.." in role_variables()["__benchmark_directories"]["follower"]
 
 
 @pytest.mark.parametrize(

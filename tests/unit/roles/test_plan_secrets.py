@@ -132,6 +132,8 @@ def test_plans_and_their_errors_show_no_setting_from_vault(tmp_path):
 def test_the_tasks_behind_a_plan_show_no_secret_part(tmp_path):
     names = ("zookeeper_extra_settings", "driver_vm_environment")
     write_vault(tmp_path / "host_vars/vm", {name: f"{MARK}'{name}" for name in names})
+    collection = {"unit": "leader", "files": {"leader.log": "leader.log"}, "dest": str(tmp_path / "results")}
+    collection |= dict.fromkeys(("path", "utility", "state_dir"), str(tmp_path / "run"))
     tasks = [
         plan_task("zookeeper", register="_zookeeper_plan"),
         {"include_role": {"name": "lambdafs.cluster.zookeeper", "tasks_from": "configure"}},
@@ -139,10 +141,11 @@ def test_the_tasks_behind_a_plan_show_no_secret_part(tmp_path):
         {"lambdafs.cluster._vm_files": {"files": ["{{ _driver_vm_plan.profile }}"]}},
         {"lambdafs.cluster._program_output": FAILING, "ignore_errors": True},
         {"debug": {"msg": "{{ lookup('lambdafs.cluster._redacted', value=driver_vm_environment) }}"}},
-        {"lambdafs.cluster._redact_logs": {"path": str(tmp_path), "state_dir": str(tmp_path)}, "check_mode": False},
+        {"lambdafs.cluster._benchmark_collect": collection, "check_mode": False, "connection": "local"},
     ]
-    log = tmp_path / "leader.log"
-    log.write_bytes(f"Picked up {MARK}'driver_vm_environment\r\n".encode() + b"\xff 1234 ops")
+    log = tmp_path / "results/leader.log"
+    (tmp_path / "run").mkdir()
+    (tmp_path / "run/leader.log").write_bytes(f"Picked up {MARK}'driver_vm_environment\r\n".encode() + b"\xff 1234 ops")
     output = run(tmp_path, tasks, zookeeper_jvm_options=[f"-Dssl.keyStore.password={MARK}"])
     assert leaks(output) == set()
     assert [

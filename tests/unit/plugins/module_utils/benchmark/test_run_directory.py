@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import grp
+import os
 import re
+from getpass import getuser
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.run_directory import RUN_DIR
-from ansible_collections.lambdafs.cluster.plugins.modules import _benchmark_cleanup
+from ansible_collections.lambdafs.cluster.plugins.modules import _benchmark_cleanup, _benchmark_prepare
 
 from tests.repository import ROOT
 from tests.unit.plugins.modules.running import run
@@ -17,7 +20,8 @@ ROLE = "".join(file.read_text(encoding="utf-8") for file in ROOT.glob("roles/ben
 @pytest.fixture
 def directory(tmp_path):
     (tmp_path / "run/__pycache__").mkdir(parents=True)
-    for name in (*re.findall(r"run_dir }}/([\w.]+)", ROLE), "__pycache__/benchmark_namenodes.cpython-311.pyc"):
+    names = [*re.findall(r"run_dir }}/([\w.]+)", ROLE), *re.findall(r"\b(\w+\.(?:py|json|txt))'?: ", ROLE)]
+    for name in (*names, "__pycache__/benchmark_namenodes.cpython-311.pyc"):
         (tmp_path / "run" / name).touch()
     return tmp_path / "run"
 
@@ -27,19 +31,34 @@ def clean(capsys):
     return lambda path, **options: run(_benchmark_cleanup, capsys, path=str(path), **options)
 
 
+@pytest.fixture
+def prepare(capsys, tmp_path):
+    given = {"owner": getuser(), "group": grp.getgrgid(os.getgid()).gr_name, "utility": str(tmp_path)}
+    return lambda path, **options: run(_benchmark_prepare, capsys, path=str(path), **given, **options)
+
+
+def test_a_run_starts_without_the_files_of_the_previous_one(prepare, directory, tmp_path):
+    (tmp_path / "output/a").mkdir(parents=True)
+    for name in (".leader_key", "a/paths.txt"):
+        (tmp_path / "output" / name).touch()
+    found = prepare(directory, files={"plan.json": "{}"}, directories=["data"], outputs=["output", "data", "none"])
+    assert (found["earlier"], (tmp_path / "data").is_dir()) == (["output/a/paths.txt"], True)
+    assert [(file.name, file.stat().st_mode & 0o777) for file in directory.iterdir()] == [("plan.json", 0o600)]
+
+
 def test_the_teardown_has_the_path_of_the_role():
     assert f"__benchmark_run_dir: {RUN_DIR}\n" in ROLE
 
 
 def test_all_that_the_role_writes_is_deleted(clean, directory):
-    runs = [clean(directory, strict=True, _ansible_check_mode=is_dry) for is_dry in (True, False, False)]
+    runs = [clean(directory, _ansible_check_mode=is_dry) for is_dry in (True, False, False)]
     assert ([one["changed"] for one in runs], directory.exists()) == ([True, True, False], False)
 
 
 @pytest.mark.parametrize("name", ["leader.log.1", "__pycache__/mine.pyc"])
-def test_another_file_stays_and_blocks_the_next_run(clean, directory, name, monkeypatch):
+def test_another_file_stays_and_blocks_the_next_run(clean, prepare, directory, name, monkeypatch):
     (directory / name).touch()
-    assert name in clean(directory, strict=True)["msg"]
+    assert name in prepare(directory)["msg"]
     assert (directory / "leader.log").exists()
     warnings = []
     monkeypatch.setattr(_benchmark_cleanup.AnsibleModule, "warn", warnings.append)
@@ -47,7 +66,7 @@ def test_another_file_stays_and_blocks_the_next_run(clean, directory, name, monk
     assert [path for path in directory.rglob("*") if path.is_file()] == [directory / name]
 
 
-def test_a_link_is_neither_followed_nor_deleted(clean, directory):
+def test_a_link_is_neither_followed_nor_deleted(clean, prepare, directory):
     (link := directory.with_name("link")).symlink_to(directory)
-    assert clean(link, strict=True)["failed"]
+    assert prepare(link)["failed"]
     assert not clean(link)["changed"]

@@ -15,9 +15,8 @@ def test_a_secret_is_found_at_any_place_and_other_bytes_stay(tmp_path, monkeypat
     log = tmp_path / "leader.log"
     content = b"".join("λ".encode() * count + PLANTED + b"\xff\r\n" for count in range(40)) + PLANTED
     log.write_bytes(content)
-    assert (redact_log(log, REDACTOR, check_mode=True), log.read_bytes()) == (True, content)
-    assert (redact_log(log, REDACTOR), log.read_bytes()) == (True, content.replace(PLANTED, HIDDEN.encode()))
-    assert (redact_log(log, REDACTOR), list(tmp_path.iterdir())) == (False, [log])
+    redact_log(log, REDACTOR)
+    assert (log.read_bytes(), list(tmp_path.iterdir())) == (content.replace(PLANTED, HIDDEN.encode()), [log])
 
 
 def test_memory_does_not_grow_with_the_log(tmp_path, monkeypatch):
@@ -26,7 +25,8 @@ def test_memory_does_not_grow_with_the_log(tmp_path, monkeypatch):
     log.write_bytes(b"an ordinary line of a log\n" * 120_000 + PLANTED)
     tracemalloc.start()
     try:
-        assert redact_log(log, REDACTOR)
+        redact_log(log, REDACTOR)
         assert tracemalloc.get_traced_memory()[1] < log.stat().st_size / 4
     finally:
         tracemalloc.stop()
+    assert PLANTED not in log.read_bytes()

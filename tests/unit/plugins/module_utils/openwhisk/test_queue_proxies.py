@@ -76,7 +76,7 @@ def settle(port, controller, action, containers):
 
 
 def counters(running):
-    """As the module _openwhisk_queue_info returns them."""
+    """As the module _openwhisk_benchmark returns them."""
     connection = HTTPConnection("127.0.0.1", running.queue_port, timeout=30)
     connection.request("GET", "/counters")
     return {"queues": {"nginx": json.load(connection.getresponse())}}
