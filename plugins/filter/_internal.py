@@ -36,11 +36,8 @@ from ..module_utils.aws.tags.plan import kept_tags, removed_tags, tag_record_add
 from ..module_utils.aws.teardown.summary import teardown_plan
 from ..module_utils.awx.survey import awx_survey
 from ..module_utils.backup.databases import restored_database_problem
-from ..module_utils.benchmark.completeness import lost_namenode_problems, pending_problems
-from ..module_utils.benchmark.cpu_use import cpu_facts
 from ..module_utils.benchmark.failure import benchmark_failure
-from ..module_utils.benchmark.queue_use import queue_outcome
-from ..module_utils.benchmark.results_dir import results_dir_problem
+from ..module_utils.benchmark.readiness import benchmark_host_problems
 from ..module_utils.common.aws_resources import select_security_group, tagged
 from ..module_utils.common.aws_shortage import launch_shortage, start_shortage
 from ..module_utils.common.failure_text import failure_text
@@ -182,6 +179,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     axis_problem,
     bastion_options,
     benchmark_failure,
+    benchmark_host_problems,
     build_parts,
     build_report,
     can_replace_home,
@@ -193,7 +191,6 @@ FUNCTIONS: list[Callable[..., Any]] = [
     compare_vms,
     components,
     cost_lines,
-    cpu_facts,
     creator_annotation,
     data_node_hosts,
     datanode_tier_plan,
@@ -246,7 +243,6 @@ FUNCTIONS: list[Callable[..., Any]] = [
     local_source,
     log_keeper,
     login_commands,
-    lost_namenode_problems,
     memory_verdict,
     mgmd_steps,
     missing_hosts,
@@ -285,11 +281,9 @@ FUNCTIONS: list[Callable[..., Any]] = [
     package_plan,
     parse_duration,
     peak_instances,
-    pending_problems,
     pending_sizing,
     plain_values,
     planned_size_report,
-    queue_outcome,
     recorded_software,
     recorded_tags,
     remembered_settings,
@@ -299,7 +293,6 @@ FUNCTIONS: list[Callable[..., Any]] = [
     restart_cutoff,
     restart_rounds,
     restored_database_problem,
-    results_dir_problem,
     rollout_is_refused,
     scaled_hosts,
     scaling_plan,

@@ -10,12 +10,10 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.task import Task
 from ansible.template import Templar
-from ansible_collections.lambdafs.cluster.plugins.action import _benchmark_log_info as benchmark_log_info
 from ansible_collections.lambdafs.cluster.plugins.action import _experiment_info as experiment_info
 from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
 
 from tests.repository import ROOT
-from tests.unit.plugins.module_utils.benchmark.test_logs import trial
 from tests.unit.plugins.module_utils.experiment.test_report import DEPLOYMENT, LATENCY, ONE_RUN, earlier, measured
 
 READY = sorted((ROOT / "roles/experiment/files").glob("*.yml"))
@@ -113,10 +111,3 @@ def test_only_its_own_outdated_panels_are_removed(tmp_path: Path) -> None:
     (report / "panels/mine.pdf").touch()
     run(experiment_report, {"folders": [str(measured(tmp_path / "two", text + "stat"))], "path": str(report)})
     assert {file.stem.partition("-")[0] for file in report.glob("panels/*")} == {"mine", "stat"}
-
-
-def test_the_logs_of_a_run_are_checked_against_the_given_limit(tmp_path: Path) -> None:
-    (tmp_path / "leader.log").write_text(trial(95, 5), encoding="utf-8")
-    assert run(benchmark_log_info, {"path": str(tmp_path)})["problems"] != []
-    assert run(benchmark_log_info, {"path": str(tmp_path), "max_failed_percent": "5"})["problems"] == []
-    assert run(benchmark_log_info, {"path": str(tmp_path / "none")})["failed"]
