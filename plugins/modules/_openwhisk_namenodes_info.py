@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_namenodes_info
-short_description: Internal. Count the NameNodes of each deployment, and find pods that stayed pending
+short_description: Internal. Count the NameNodes of each deployment
 description:
   - Queries the Kubernetes API.
 options:
@@ -14,9 +14,6 @@ options:
     description: Name of the actions without the deployment number.
     type: str
     default: namenode
-  since:
-    description: Start of the period in which to find pending pods, in seconds since 1970. By default, none are found.
-    type: float
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -29,20 +26,19 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   namenodes: By the name of each action that the queue limits, its `running` NameNodes and its `limit`.
 #   has_cache: Whether the NameNodes' configuration turns their metadata cache on.
-#   stayed_pending: The pods of actions that were pending for more than 40 seconds.
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.openwhisk.inspection import has_namenode_cache
 from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
-from ..module_utils.openwhisk.scaling import namenode_counts, stayed_pending
+from ..module_utils.openwhisk.scaling import namenode_counts
 
 
 @reports_errors
 def main() -> None:
     """Run the module."""
-    options = {"prefix": {"type": "str", "default": "namenode"}, "since": {"type": "float"}}
+    options = {"prefix": {"type": "str", "default": "namenode"}}
     module = AnsibleModule(argument_spec={**RELEASE_OPTIONS, **options}, supports_check_mode=True)
     given = module.params
     run_on_release(
@@ -50,7 +46,6 @@ def main() -> None:
         lambda release: {
             "namenodes": namenode_counts(release, given["prefix"]),
             "has_cache": has_namenode_cache(release),
-            "stayed_pending": [] if given["since"] is None else stayed_pending(release, given["since"]),
         },
     )
 
