@@ -80,7 +80,9 @@
 - name: Check that the benchmark has a valid result
   ansible.builtin.assert:
     that: __benchmark_outcome.phase == 'ended' and __benchmark_outcome.problems | length == 0
-    fail_msg: "{{ __benchmark_outcome | lambdafs.cluster._benchmark_failure(benchmark_name, __benchmark_location) }}"
+    fail_msg: >-
+      {{ __benchmark_outcome
+         | lambdafs.cluster._benchmark_failure(benchmark_name | lambdafs.cluster._or_empty, __benchmark_location) }}
     success_msg: >-
       {{ benchmark_name }} has finished, with the metadata cache
       {{ __benchmark_outcome.namenode_cache | ternary('on', 'off', 'unknown') }}; its results are in {{ __benchmark_location }}

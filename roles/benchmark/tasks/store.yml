@@ -90,7 +90,7 @@
       after: "{{ __benchmark_after }}"
       journals: "{{ __benchmark_journals.results }}"
     facts:
-      benchmark: "{{ benchmark_name }}"
+      benchmark: "{{ benchmark_name | lambdafs.cluster._or_empty }}"
       labels: "{{ benchmark_labels }}"
       system: "{{ benchmark_system }}"
       caveat: "{{ benchmark_caveat | lambdafs.cluster._or_empty }}"

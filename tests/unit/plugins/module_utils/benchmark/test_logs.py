@@ -57,7 +57,7 @@ FAILURES = {
     "also logged by the client": f"10:00:01,000 ERROR Client: Exception while submitting create:\n{TRACE}{TRACE}",
     "no status": f"{PREFIX}Received null result from getFileInfo('/a')...\n",
     "rename": WORKER.format("WARN ", "Failed to rename file '/a' to '/b'"),
-    "rename with a trace": "java.io.IOException: busy\n\tat com.gmail.benrcarver.distributed.Commands.rename(C.java:1)\n"
+    "rename with a trace": "java.io.IOException: busy\n\tat benrcarver.distributed.Commands.rename(C.java:1)\n"
     + WORKER.format("WARN ", "Failed to rename file '/a' to '/b'"),
 }
 
