@@ -12,7 +12,8 @@ version_added: 0.2.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 description:
-  - Prints one line for each play that runs a task, and one line for each changed task with its hosts or items.
+  - Prints one line for each changed task with its hosts or items.
+  - Prints the name of a play before its first output, or when it has run for five seconds.
   - Prints failures, warnings, diffs and debug output in the same way as P(ansible.builtin.default#callback).
   - Omits the deprecation warning that M(amazon.aws.iam_role) returns for every call in this collection's roles.
   - Prints the name and elapsed time of a long-running task every 30 seconds.
@@ -40,6 +41,8 @@ from ansible.plugins.callback.default import CallbackModule as Default
 from ..module_utils.common.advice import abridged
 
 _PAUSE = 30.0
+# A play that is shorter and prints nothing has only found that it has nothing to do
+_LONG_PLAY = 5.0
 _ROUTINE_PAUSE = 600.0
 # A variable of the tasks whose changes are too routine to print
 _ROUTINE = "_is_routine"
@@ -63,6 +66,7 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         self._ended = threading.Event()
         self._telling = threading.Lock()
         self._heading = ""
+        self._play_began = 0.0
         self._changes: dict[str, dict[str, None]] = {}  # changed hosts or items by task, not yet printed
 
     def set_options(self, *arguments: Any, **options: Any) -> None:
@@ -77,7 +81,8 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         if context.CLIARGS.get("start_at_task"):  # no task can warn: it would be skipped
             self._display.warning(_START_AT_TASK)
         if self._display.verbosity == 0:
-            threading.Thread(target=self._tell_waits, daemon=True).start()
+            for target in (self._tell_waits, self._tell_long_plays):
+                threading.Thread(target=target, daemon=True).start()
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._ended.set()
@@ -90,7 +95,8 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         else:
             self._tell_changes()
             self._play = play
-            self._heading = f"== {play.get_name().strip()}"
+            with self._telling:
+                self._heading, self._play_began = f"== {play.get_name().strip()}", monotonic()
 
     def v2_playbook_on_no_hosts_matched(self) -> None:
         if self._display.verbosity > 0:
@@ -132,13 +138,12 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
 
     def _is_noted(self, result: Any) -> bool:
         """Record a change for the task's summary line, unless it has more output to print."""
-        if result.task.action != "ansible.builtin.validate_argument_spec":
-            self._tell_heading()
         if self._display.verbosity > 0 or not result.is_changed() or self._run_is_verbose(result) or result.task.diff:
             return False
         self._handle_warnings_and_exception(result)
         is_summary = result.task.loop and "results" in result.result  # each item was already reported
         if not is_summary and not self._is_routine:
+            self._tell_heading()
             item, host = self._get_item_label(result.result), self.host_label(result)
             place = item if host == "localhost" and isinstance(item, str) and not result.task.no_log else host
             self._changes.setdefault(result.task.get_name().strip(), {})[place] = None
@@ -165,12 +170,16 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         self._tell_changes()
         super()._print_task_banner(task)
 
-    def _tell_heading(self) -> None:
-        """Print the play's name once."""
+    def _tell_heading(self, after: float = 0) -> None:
+        """Print the play's name once, if it has run for that many seconds."""
         with self._telling:
-            if self._heading:
+            if self._heading and monotonic() - self._play_began >= after:
                 self._display.display(self._heading)
-            self._heading = ""
+                self._heading = ""
+
+    def _tell_long_plays(self) -> None:
+        while not self._ended.wait(_LONG_PLAY / 10):
+            self._tell_heading(_LONG_PLAY)
 
     def _tell_changes(self) -> None:
         changes, self._changes = self._changes, {}

@@ -43,6 +43,10 @@ PLAY = """
   hosts: localhost
   gather_facts: false
   tasks: [{name: Is skipped too, ansible.builtin.stat: {path: /}, when: false}]
+- name: The stage that only inspects
+  hosts: localhost
+  gather_facts: false
+  tasks: [{name: Finds nothing to do, ansible.builtin.assert: {that: true, quiet: true}}]
 - name: Side by side
   hosts: localhost:other
   gather_facts: false
@@ -50,6 +54,14 @@ PLAY = """
   tasks:
     - {name: First, ansible.builtin.raw: 'true'}
     - {name: Second, ansible.builtin.raw: 'true'}
+"""
+
+# It ends when its name is in the log, which must be before the report of a long-running task
+LONG_PLAY = """
+- name: The long stage
+  hosts: localhost
+  gather_facts: false
+  tasks: [ansible.builtin.wait_for: {path: %s, search_regex: "={2} The long stage", timeout: 20}]
 """
 
 INCLUDED = "- {name: Is included, ansible.builtin.stat: {path: /}, changed_when: _is_routine is defined}\n"
@@ -133,6 +145,16 @@ def test_a_change_is_one_line_below_its_stage(short: str) -> None:
         "changed: First [localhost, other]",
         "changed: Second [localhost, other]",
     ]
+
+
+def test_a_stage_that_does_nothing_is_not_named(short: str) -> None:
+    assert "only inspects" not in short
+
+
+def test_a_long_stage_is_named_while_it_runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    log = tmp_path / "log"
+    monkeypatch.setenv("ANSIBLE_LOG_PATH", str(log))
+    run(tmp_path, text=LONG_PLAY % log)
 
 
 def test_a_diff_stands_below_its_task(tmp_path: Path) -> None:
