@@ -121,6 +121,7 @@
 - name: Restore the configuration of drivers, clients and NameNodes
   ansible.builtin.import_playbook: plays/drivers.yml
   vars:
+    __drivers_formatted: true
     __drivers_skipped: >-
       {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}
 

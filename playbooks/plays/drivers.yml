@@ -1,6 +1,7 @@
 ---
 # Sets up the file systems. Both need NDB; λFS also needs ZooKeeper and OpenWhisk.
-# To skip it, set __drivers_skipped. With `when` on the import, the skipped tasks would overwrite registered results
+# To skip it, set __drivers_skipped. With `when` on the import, the skipped tasks would overwrite registered results.
+# __drivers_formatted says that the importing playbook has already used the file systems
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml
 
@@ -98,6 +99,9 @@
   tags: [configure, driver]
   <<: *on_vms
   tasks:
+    - name: End the play if the file systems are known to be formatted
+      ansible.builtin.meta: end_play
+      when: __drivers_formatted | default(false)
     - name: Prepare to format the file system again
       ansible.builtin.include_role:
         name: lambdafs.cluster.file_system

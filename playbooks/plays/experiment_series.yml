@@ -21,10 +21,55 @@
         name: lambdafs.cluster.experiment
         tasks_from: grow.yml
 
-- name: Install and configure the clients
-  ansible.builtin.import_playbook: drivers.yml
+# The part of drivers.yml that a series needs. Its roles are included, because Ansible would load an import for each attempt
+- name: Set up the driver and the clients of the system
+  hosts: "driver_{{ __series_platform }}:client_{{ __series_platform }}:!left_out"
+  <<: &on_vms
+    become: true
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
+    pre_tasks: *skip
+    roles:
+      - role: lambdafs.cluster.members
+  tags: [benchmark]
   vars:
-    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost'].__systems_left }}"
+    __series_platform: "{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}"
+  tasks:
+    - &reach
+      name: Wait until the VM answers over SSH
+      ansible.builtin.wait_for_connection:
+        timeout: "{{ lambdafs_ssh_timeout }}"
+      when: group_names is not contains('driver_' ~ driver_vm_system) and __lambdafs_may_be_booting
+    - name: Skip clients that are up to date
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: skip_unchanged.yml
+      when: &on_client group_names is contains('client_' ~ driver_vm_system)
+    - name: Install and configure Hadoop on the clients
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+      when: *on_client
+    - name: Configure Hadoop on the driver
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: run.yml
+      when: group_names is contains('driver_' ~ driver_vm_system)
+
+- name: Set up the HopsFS NameNodes of the system
+  hosts: namenode_hopsfs:!left_out
+  <<: *on_vms
+  tags: [benchmark]
+  tasks:
+    - name: End the play if the system is λFS
+      ansible.builtin.meta: end_play
+      when: _experiment_system == 'lambdafs'
+    - *reach
+    - name: Install, configure and start the NameNodes
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.hopsfs_namenode
 
 # A playbook ends when a play has lost all of its hosts, so this one includes the control node
 - name: Run the benchmarks from the system's driver

@@ -16,13 +16,17 @@
       experiment_file: "{{ experiment_file | lambdafs.cluster._or_empty }}"
       groups: "{{ __experiment_groups | to_json }}"
 
+# After an interruption or an earlier series, the inventory may lack VMs that are starting, or have lost ones
 - name: Add the VMs of the series, or none of them
+  vars:
+    __experiment_size: "{{ __experiment_part.sizes[0] }}"
+    __experiment_first_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+  when: __experiment_first_sizes != __experiment_groups or _experiment_interrupted or __experiment_has_begun is defined
   block:
     - name: Scale the groups for the largest point
       ansible.builtin.include_tasks: scale.yml
       vars:
-        __experiment_size: "{{ __experiment_part.sizes[0] }}"
-        __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+        __experiment_sizes: "{{ __experiment_first_sizes }}"
   rescue:
     - name: Save why the VMs cannot be added
       ansible.builtin.set_fact:
@@ -32,13 +36,24 @@
     - name: Report that the series lacks its VMs
       ansible.builtin.fail:
         msg: >-
-          The series of {{ _experiment_system }} could not get its VMs: {{ __experiment_obstacle }}. The added VMs have been
-          removed, and the same command resumes the experiment
+          The series of {{ _experiment_system }} could not get its VMs: {{ __experiment_obstacle }}. The groups have their former
+          sizes again, and the same command resumes the experiment
 
-# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment
-- name: Restart λFS's NameNodes with the deployment's settings and empty caches
-  ansible.builtin.include_tasks: restore_openwhisk.yml
+- name: Prepare λFS's NameNodes
   when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
+  block:
+    - name: Find the OpenWhisk API for the clients
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: find.yml
+    # Each run restarts them, but the series first creates its directory
+    - name: Restart λFS's NameNodes if their caches may hold a deleted directory
+      ansible.builtin.include_tasks: restore_openwhisk.yml
+      when: lambdafs_namenode_cache | bool or __experiment_has_begun is defined
+
+- name: Record that a series has begun
+  ansible.builtin.set_fact:
+    __experiment_has_begun: true
 
 - name: Record that OpenWhisk's release has to be restored
   ansible.builtin.copy:
