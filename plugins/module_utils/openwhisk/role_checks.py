@@ -137,8 +137,9 @@ def openwhisk_health_problems(
     wanted: Sequence[str],
     claims: Sequence[Mapping[str, Any]],
     kubeconfig: str = "",
+    may_cache: bool = False,
 ) -> Iterator[str]:
-    """Check that exactly the wanted NameNode deployments respond and require the key, and that claims have volumes."""
+    """Check the NameNode deployments' names, responses, key and cache, and that claims have volumes."""
     statuses = {one["name"]: one.get("web_status", 200) for one in deployments}
     expected = f"expected {len(wanted)} deployments: run --tags namenodes"
     if missing := [name for name in wanted if name not in statuses]:
@@ -149,6 +150,12 @@ def openwhisk_health_problems(
         yield f"{', '.join(silent)} did not respond as a web action, expected a response: run --tags namenodes"
     if keyless := [one["name"] for one in deployments if not one.get("requires_key", True)]:
         yield f"{', '.join(keyless)} required no key or another one, expected the deployment's: run site.yml"
+    caching = [one["name"] for one in deployments if one.get("annotations", {}).get("lambdafs.cluster/cache")]
+    if caching and not may_cache:
+        yield (
+            f"{', '.join(caching)} started with the metadata cache on, expected it off as in lambdafs_namenode_cache: "
+            "run site.yml --tags namenodes"
+        )
     if unbound := [one["metadata"]["name"] for one in claims if one["status"]["phase"] != "Bound"]:
         command = kubectl(kubeconfig, "describe pvc --all-namespaces")
         yield f"{', '.join(unbound)} not bound to a volume, expected every claim to be bound: see {command}"

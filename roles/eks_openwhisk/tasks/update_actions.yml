@@ -43,6 +43,8 @@
         {{ [__eks_openwhisk_configuration_version, __eks_openwhisk_environment_version, __eks_openwhisk_replaced_at | default('')]
            | select | join(', ') }}
       lambdafs.cluster/limits: "{{ _eks_openwhisk_capacity.queue.limits.values() | unique | join(', ') }}"
+      # For verify.yml, because NameNodes keep their cache when only the configuration changes
+      lambdafs.cluster/cache: "{{ __lambdafs_namenode_cache or omit }}"
   register: __eks_openwhisk_registration
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"

@@ -62,6 +62,6 @@
     __eks_openwhisk_problems: >-
       {{ _eks_openwhisk_registered.deployments
          | lambdafs.cluster._openwhisk_health_problems(__eks_openwhisk_wanted, __eks_openwhisk_claims.resources | default([]),
-                                                       __lambdafs_kubeconfig) }}
+                                                       __lambdafs_kubeconfig, __lambdafs_namenode_cache) }}
   when: __eks_openwhisk_responds and not ansible_check_mode
   tags: [openwhisk, health]

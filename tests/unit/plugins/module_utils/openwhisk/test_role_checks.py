@@ -78,6 +78,9 @@ def test_health():
     assert_names(openwhisk_health_problems(deployments[:1], ["n0"], claims[:1]))
     assert_names(openwhisk_health_problems(deployments, ["n0", "n1", "n2"], claims), "n2", "n3", "n1", "Lost")
     assert_names(openwhisk_health_problems([{"name": "n0", "requires_key": False}], ["n0"], []), "n0")
+    caching = [{"name": "n0", "annotations": {"lambdafs.cluster/cache": True}}]
+    assert_names(openwhisk_health_problems(caching, ["n0"], []), "lambdafs_namenode_cache")
+    assert_names(openwhisk_health_problems(caching, ["n0"], [], may_cache=True))
 
 
 @pytest.mark.parametrize(
