@@ -1,10 +1,13 @@
 ---
-# A series of benchmarks and its figure: -e experiment_file=...
+# A series of benchmarks and its figure: -e experiment_file=... With --tags abandon, it removes what an interrupted one has left.
+# Plays tagged "never" also test the scope, because a tag that an importing playbook adds would select them
 - name: Check tags and limit
   ansible.builtin.import_playbook: plays/scope.yml
   vars:
     __scope:
       playbook: experiment
+      extras: [abandon]
+      alone: [abandon]
       internal: [benchmark, configure, driver, health, install, namenodes, preflight, service]
       hosts: [localhost, all]
 
@@ -37,6 +40,42 @@
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: plays/unfinished.yml
+
+- name: Remove the VMs of the abandoned experiment
+  <<: *on_control_node
+  tags: [never, abandon]
+  pre_tasks: &abandoning
+    - name: End the play unless this run abandons an experiment
+      ansible.builtin.meta: end_play
+      when: "'abandon' not in __lambdafs_scope.tags"
+  tasks:
+    - name: Restore the Auto Scaling groups
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: abandon.yml
+    - name: Select no system to measure
+      ansible.builtin.set_fact:
+        __systems_to_run: []
+
+- name: Remove the programs and files of the interrupted experiment
+  hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:driver_lambdafs:driver_hopsfs:client_lambdafs:client_hopsfs:namenode_hopsfs
+  become: true
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tags: [benchmark, abandon]
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: End the play if no experiment is unfinished
+      ansible.builtin.meta: end_play
+      when: "'experiment' not in hostvars['localhost']._state_unfinished.operations | map(attribute='operation')"
+    - name: Stop the benchmark, and delete the experiment's files
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: discard.yml
 
 - name: Check for mixed builds
   ansible.builtin.import_playbook: plays/builds.yml
@@ -110,7 +149,7 @@
 
 - name: Restore the deployment
   <<: *on_control_node
-  tags: [benchmark]
+  tags: [benchmark, abandon]
   tasks:
     - name: Restore the Auto Scaling groups and OpenWhisk
       ansible.builtin.include_role:
@@ -124,6 +163,18 @@
     __drivers_formatted: true
     __drivers_skipped: >-
       {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}
+  tags: [abandon]
+
+- name: Remove the record of the abandoned experiment
+  <<: *on_control_node
+  tags: [never, abandon]
+  pre_tasks: *abandoning
+  tasks:
+    - name: Record that the deployment is restored
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: forget.yml
+      when: _experiment_interrupted
 
 - name: Draw the figure
   <<: *on_control_node

@@ -43,5 +43,10 @@
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: deploy_jar.yml
 
+- name: Turn off the metadata caches of an interrupted experiment
+  ansible.builtin.import_playbook: plays/unfinished.yml
+  vars:
+    _state_checkpoint: second
+
 - name: Save the deployment state
   ansible.builtin.import_playbook: plays/share.yml

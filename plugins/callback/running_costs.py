@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Prints what a failed run leaves running."""
+"""Handles the early end of a run: prints what it leaves running, and turns off an experiment's caches."""
 
 from __future__ import annotations
 
@@ -19,6 +19,8 @@ description:
     to Ansible's C(log_path). Under C(nohup), the run continues.
   - These playbooks are C(site), C(start), C(scale), C(experiment), C(upgrade) and C(renew). It also reports on
     C(benchmark).
+  - If C(experiment) ends in one of these ways while NameNodes have its metadata cache on, the callback first restarts
+    them with the deployment's settings. It runs another C(ansible-playbook) for that, with the same variables.
   - Prints nothing after a successful run, in check mode, for other playbooks, or if nothing is billed.
   - Queries AWS only after a failure, with the credentials of the control node's environment.
   - The commands repeat the run's inventory and extra variables. Values that may be secret are replaced by shell
@@ -32,6 +34,7 @@ import atexit
 import os
 import signal
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from ansible import constants, context
@@ -39,6 +42,8 @@ from ansible.plugins.callback import CallbackBase
 
 # The fact in which a playbook identifies its deployment
 _FACT = "__lambdafs_billed_deployment"
+# The fact in which an experiment identifies it while a metadata cache is on
+_CACHE_FACT = "__lambdafs_cached_deployment"
 _STDOUT = 1
 _STDERR = 2
 
@@ -54,9 +59,9 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def __init__(self) -> None:
         super().__init__()
         self._deployment: Mapping[str, str] | None = None
+        self._cached: Mapping[str, str] = {}
         self._prices: dict[str, Any] = {}
         self._passed_preflight = False
-        self._hung_up = False
         self._unreachable: set[str] = set()
         self._pid = os.getpid()
         self._terminals = [stream for stream in (_STDOUT, _STDERR) if os.isatty(stream)]
@@ -68,8 +73,9 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
             signal.signal(signal.SIGHUP, self._interrupt)
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
-        # Python discards the first KeyboardInterrupt if the hangup arrives in a hook of a fork or an import
-        if self._hung_up:
+        # Python discards a KeyboardInterrupt in a hook of a fork or an import. Ansible has then removed its handler, so
+        # a second Ctrl-C would end the run like a kill
+        if signal.getsignal(signal.SIGINT) == signal.SIG_DFL:
             raise KeyboardInterrupt
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
@@ -80,7 +86,9 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         self._unreachable.discard(result.host.get_name())  # an experiment uses its driver again
         action = result.task.action
         if action == "ansible.builtin.set_fact" and not context.CLIARGS.get("check"):
-            self._deployment = result.result.get("ansible_facts", {}).get(_FACT, self._deployment)
+            facts = result.result.get("ansible_facts", {})
+            self._deployment = facts.get(_FACT, self._deployment)
+            self._cached = facts.get(_CACHE_FACT, self._cached)
         elif action == "lambdafs.cluster._aws_preflight_info":
             self._passed_preflight |= not result.result.get("problems")
         elif action == "lambdafs.cluster._aws_prices_info":
@@ -94,7 +102,6 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def _interrupt(self, _number: int, _frame: object) -> None:
         """Handle a hangup like Ctrl-C. Writing to the closed terminal would fail, so its streams are replaced."""
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # the shell and the kernel each send one
-        self._hung_up = True
         if _STDOUT in self._terminals:
             os.dup2(os.open(os.devnull, os.O_WRONLY), _STDOUT)
         if _STDERR in self._terminals:
@@ -103,11 +110,20 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
 
     def _report(self) -> None:
         deployment, self._deployment = self._deployment, None
-        if deployment is None or os.getpid() != self._pid:
+        cached, self._cached = self._cached, {}
+        if os.getpid() != self._pid:
             return
-        # Imported here so that a successful run does not pay for it
-        from ..plugin_utils.failure_report import failure_report
+        # Imported here so that a successful run does not pay for them
+        if cached:
+            from ..plugin_utils.interrupted_experiment import turn_caches_off
 
-        lines = failure_report(deployment, self._prices, self._passed_preflight, context.CLIARGS)
-        if lines:
-            self._display.display("\n".join(lines), color=constants.COLOR_WARN, stderr=True)
+            turn_caches_off(cached, context.CLIARGS, self._say)
+        if deployment is not None:
+            from ..plugin_utils.failure_report import failure_report
+
+            if lines := failure_report(deployment, self._prices, self._passed_preflight, context.CLIARGS):
+                self._say("\n".join(lines))
+
+    def _say(self, text: str) -> None:
+        with suppress(OSError):  # the terminal may have been closed after Ctrl-C
+            self._display.display(text, color=constants.COLOR_WARN, stderr=True)

@@ -7,7 +7,8 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
 from shlex import quote
@@ -34,7 +35,7 @@ _ENVIRONMENT = (
     "LAMBDAFS_CLUSTER_NAME",
     "LAMBDAFS_STATE_DIR",
 )
-_ACCESS_OPTIONS = {
+ACCESS_OPTIONS = {
     "vault_ids": "--vault-id",
     "vault_password_files": "--vault-password-file",
     "ask_vault_pass": "--ask-vault-pass",
@@ -100,14 +101,17 @@ def _assignment(name: str, value: Any) -> str:
     return quote(json.dumps({name: value}, default=str))
 
 
-def _extra_vars(arguments: Sequence[str]) -> Iterator[str]:
+def _extra_vars(arguments: Sequence[str], omitted: Collection[str]) -> Iterator[str]:
+    """The -e options, without confirmations and the variables that match a pattern in `omitted`."""
     for number, argument in enumerate(arguments, start=1):
         if argument.startswith("@"):
             yield f"-e {quote(argument)}"
         elif (variables := _parse(argument)) is None:
             yield f'-e "${{extra_vars_{number}:?}}"'
         else:
-            yield from (f"-e {_variable(*item)}" for item in variables.items() if not _is_confirmation(item[0]))
+            for name, value in variables.items():
+                if not _is_confirmation(name) and not any(fnmatchcase(name, pattern) for pattern in omitted):
+                    yield f"-e {_variable(name, value)}"
 
 
 def _flags(options: Options, flags: Mapping[str, str]) -> Iterator[str]:
@@ -129,7 +133,7 @@ def _playbook(started: Sequence[str], name: str) -> str:
 
 
 def _common(
-    options: Options, environment: Mapping[str, str], default_inventory: Sequence[str]
+    options: Options, environment: Mapping[str, str], default_inventory: Sequence[str], omitted: Collection[str] = ()
 ) -> tuple[list[str], list[str]]:
     """The words before the playbook, and those after it, that select the same deployment as this run."""
     program = [f"{name}={quote(environment[name])}" for name in _ENVIRONMENT if name in environment]
@@ -137,8 +141,8 @@ def _common(
     is_implied = inventory == list(default_inventory) and not own_inventories(ROLES.parent)
     return [*program, "ansible-playbook"], [
         *(f"-i {quote(source)}" for source in inventory if not is_implied),
-        *_flags(options, _ACCESS_OPTIONS),
-        *_extra_vars(options.get("extra_vars") or []),
+        *_flags(options, ACCESS_OPTIONS),
+        *_extra_vars(options.get("extra_vars") or [], omitted),
     ]
 
 
@@ -147,7 +151,7 @@ def playbook_command(
 ) -> str:
     """The command that runs a playbook of the collection on this run's deployment, with further variables.
 
-    A variable with the value None is removed from those of this run.
+    A variable with the value None is removed from those of this run. Its name may have wildcards.
     """
     variables = {key: value for key, value in given.items() if value is not None}
     added = [f"-e {_assignment(key, value)}" for key, value in variables.items()]
@@ -156,8 +160,7 @@ def playbook_command(
         return job.launcher(name, variables) or " ".join(
             ["with the checkout and settings of awx.yml:", by_hand, *added]
         )
-    program, shared = _common(options, environment, default_inventory)
-    kept = [word for word in shared if not word.startswith(tuple(f"-e {key}=" for key in given))]
+    program, kept = _common(options, environment, default_inventory, given)
     return " ".join([*program, _playbook(options["args"], name), *kept, *added])
 
 

@@ -78,6 +78,7 @@ def unfinished_plan(
     deployment: Mapping[str, Any],
     settings: Mapping[str, Any],
     checkpoint: str,
+    may_restart: bool,
     databases: Mapping[str, str],
     given: Sequence[str],
 ) -> dict[str, Any]:
@@ -86,13 +87,14 @@ def unfinished_plan(
     Args:
         scope: the result of validate_scope for the playbook.
         deployment: the fields of Evidence.
-        settings: the run's sizing, and the archives and `confirm_resize` if they are set.
+        settings: the run's sizing, and the archives, `confirm_resize` and `experiment_file` if they are set.
         checkpoint: `first` before a run starts VMs and prepares SSH, `second` afterwards, and `only` in other runs.
+        may_restart: whether the run's options let it restart NameNodes, and it has not tried that yet.
         databases: the database of each file system in this run.
         given: the file systems whose database the user has set.
     """
     confirms_resize = settings.get("confirm_resize") == deployment["cluster_name"]
-    run = Run(scope["playbook"], frozenset(scope["tags"]), scope["is_complete"], confirms_resize)
+    run = Run(scope["playbook"], frozenset(scope["tags"]), scope["is_complete"], confirms_resize, may_restart)
     directories = {name: Path(deployment[name]).expanduser() for name in ("state_dir", "experiment_dir")}
     command = partial(playbook_command, context.CLIARGS, os.environ, constants.DEFAULT_HOST_LIST)
     evidence = Evidence(**{**deployment, **directories})

@@ -7,17 +7,20 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 from contextlib import nullcontext
 
 import pytest
 
-from tests.e2e.aws.scaling import HOPSFS_CLIENTS, group_sizes, identities, running
+from tests.e2e.aws.scaling import HOPSFS_CLIENTS, NAMENODES, group_sizes, identities, running
 from tests.e2e.harness.faults import outage, play_with_fault, unreachable
 from tests.e2e.harness.journals import failing
+from tests.e2e.harness.lab_under_test import wait_for
 from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import terminal
 from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS
 from tests.e2e.services.backups import follow_advice
-from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER, driver_properties, on_driver
+from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER, driver_properties, hadoop_properties, on_driver
 from tests.e2e.services.experiments import (
     EXPERIMENT,
     FEW_FILES,
@@ -41,6 +44,9 @@ operations:
 """
 SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
 MEASURING = Task("Wait for the leader to finish")
+CACHE = "serverless.metadatacache.enabled"
+CTRL_C = "\x03"
+STEP_SECONDS = 1200
 
 
 @pytest.fixture(scope="module")
@@ -56,6 +62,11 @@ def platform(site):
 def manifests(site, name):
     """The time at which each run's manifest was written."""
     return {path: path.stat().st_mtime_ns for path in results(site, name).glob("runs/*/manifest.json")}
+
+
+def caches(platform):
+    """Whether λFS's NameNodes are configured with the cache, and whether they were started with it."""
+    return platform.namenode_properties()[CACHE] == "true", "lambdafs.cluster/cache" in json.dumps(platform.actions())
 
 
 def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deployment(site, platform):
@@ -102,6 +113,13 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platf
     assert site.play_until_task(EXPERIMENT, 2, 0, *wanted, task=Task("Record the start time"))
     assert millicpus() == ["500"]
     done = manifests(site, "cpu")
+    (unfinished,) = site.report()["unfinished"]
+    assert ("λFS" in unfinished["state"], "VM" in unfinished["state"]) == (True, False)
+    site.play("playbooks/verify.yml").rejected("λFS", "experiment_file=cpu.yml")
+    site.play("playbooks/scale.yml", "--check").succeeded()
+    assert caches(platform) == (True, True)
+    refusal = site.play("playbooks/benchmark.yml", "-e", "benchmark_name=write").failed("experiment_file=cpu.yml")
+    assert (caches(platform), "benchmark_name" in refusal.errors, millicpus()) == ((False, False), False, ["1000"])
     site.play(EXPERIMENT, *wanted).succeeded()
     assert (manifests(site, "cpu").items() > done.items(), len(manifests(site, "cpu"))) == (True, len(done) + 1)
     assert millicpus() == ["1000"]
@@ -133,6 +151,60 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     assert len({(row["system"], row["namespace_inodes"]) for row in rows}) == 2
     assert has_figure(site, "small")
     site.play(EXPERIMENT, *wanted).unchanged()
+
+
+@failing("lambdafs-benchmark-*")
+def test_a_closed_terminal_and_ctrl_c_turn_the_caches_off_and_one_command_abandons(site, platform, tmp_path):
+    content = f"systems: [lambdafs, hopsfs_cache]\nclients: 0\n{SHORT_WRITE}".replace(
+        "prepare: {", "prepare: {subtree_root: /elsewhere, "
+    )
+    command = shlex.join(site.command(EXPERIMENT, *save_experiment(site, "abandoned", content)))
+    log, before = tmp_path / "log", (driver_properties(site), driver_properties(site, HOPSFS_DRIVER))
+    environment = site.environment | {"ANSIBLE_LOG_PATH": str(log)}
+
+    def start(type_in, runs):
+        log.write_text("", encoding="utf-8")
+        type_in(command)
+        wait_for(lambda: log.read_text(encoding="utf-8").count(MEASURING.name) >= runs, "the run", STEP_SECONDS, 0.1)
+        assert caches(platform) == (True, True)
+
+    def await_end():
+        wait_for(lambda: not (site.state / "lock").read_text(encoding="utf-8"), "the lock's release", STEP_SECONDS)
+
+    def hopsfs_caches():
+        (vm,) = running(site, Component=NAMENODES)
+        started_with = site.ssh(
+            (vm["InstanceId"], vm["PrivateIpAddress"]), "sudo cat /run/hopsfs-namenode/hdfs-site.xml"
+        )
+        return hadoop_properties(started_with)["metadatacache.enabled"] == "true"
+
+    def left():
+        units = "systemctl list-units --all --plain --no-legend 'lambdafs-benchmark-*'"
+        script = f"{units}; ls -d /var/tmp/lambdafs-* /run/lambdafs-benchmark-* 2>/dev/null; exit 0"
+        return "".join(site.ssh(site.instance(vm), script) for vm in (DRIVER, HOPSFS_DRIVER, "ndb-manager-node-0"))
+
+    with terminal(site.checkout, environment) as type_in:
+        start(type_in, 1)
+    await_end()
+    assert caches(platform) == (False, False)
+    with terminal(site.checkout, environment) as type_in:
+        start(type_in, 2)
+        assert hopsfs_caches()
+        type_in(CTRL_C)
+        await_end()
+    assert (caches(platform), hopsfs_caches(), group_sizes(site)) == ((False, False), False, [0, 0, 1])
+    assert "lambdafs-benchmark" in left()
+    assert "experiment.hopsfs" in on_driver(site, "hdfs dfs -ls /elsewhere", HOPSFS_DRIVER)
+
+    done = manifests(site, "abandoned")
+    (site.checkout / "abandoned.yml").unlink()
+    site.shell("ansible-playbook playbooks/experiment.yml --tags abandon").succeeded()
+    assert (group_sizes(site), site.report()["unfinished"]) == ([0, 0, 0], [])
+    assert re.findall(r"lambdafs-(?:benchmark|variants)\S*", left()) == []
+    assert "elsewhere" not in on_driver(site, "hdfs dfs -ls /")
+    assert (driver_properties(site), driver_properties(site, HOPSFS_DRIVER)) == before
+    assert (manifests(site, "abandoned"), len(done)) == (done, 1)
+    site.play(EXPERIMENT, "--tags", "abandon").unchanged()
 
 
 @failing("lambdafs-benchmark-*")

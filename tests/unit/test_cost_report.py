@@ -13,7 +13,9 @@ ADDING = {ROOT / "roles" / role / "tasks" / "main.yml" for role in ROLES}
 def test_the_report_is_prepared_before_any_aws_resource_is_touched():
     first = {}
     for name in ENTRY_POINTS:
-        files = [task.file for task in tasks_of(ROOT / "playbooks" / f"{name}.yml")]
+        # After an experiment, any playbook may give the existing release its former values, which adds nothing
+        tasks = tasks_of(ROOT / "playbooks" / f"{name}.yml")
+        files = [task.file for task in tasks if not any("caches_to_turn_off" in one for one in task.included_if)]
         if ADDING.intersection(files):
             first[name] = next(file for file in files if file == REPORT or file.parents[1].name in ROLES)
     assert first == dict.fromkeys(("experiment", "renew", "scale", "site", "start", "upgrade"), REPORT)

@@ -140,7 +140,9 @@ def scaling():
 
 def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path, scaling):
     names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/plays/experiment_series.yml").read_text("utf-8"))]
-    playbook = plays_of(tmp_path, "experiment_series", *names[names.index("Run the benchmarks from the system's driver") :])
+    playbook = plays_of(
+        tmp_path, "experiment_series", *names[names.index("Run the benchmarks from the system's driver") :]
+    )
     inventory = write_inventory(tmp_path, {"driver_hopsfs": ["driver"]}, unreachable=["driver"])
     before = {"client_lambdafs": 0, "client_hopsfs": 1, "namenode_hopsfs": 0}
     given = {

@@ -39,6 +39,19 @@ MAY_BE_OVERWRITTEN = {
     "__scope_checked": "read only by the next task, which is skipped with it",
     "__state_identity": "read only by the tasks that follow the same import",
     "_state_release": "no playbook skips it before the first checkpoint, or before it creates a security group",
+    **dict.fromkeys(
+        (
+            "__eks_openwhisk_callers",
+            "__eks_openwhisk_cluster",
+            "__eks_openwhisk_configured",
+            "__eks_openwhisk_registration",
+            "__eks_openwhisk_stopped",
+            "__eks_openwhisk_stored_environment",
+            "_eks_openwhisk_git",
+            "_eks_openwhisk_release",
+        ),
+        "renew.yml has an earlier result only from turning off an experiment's cache, and does not depend on it",
+    ),
 }
 
 

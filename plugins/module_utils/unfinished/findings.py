@@ -14,10 +14,12 @@ from typing import Any
 
 from ..aws.compute.instance_plan import Instance, tier_instances
 from ..aws.sizing.tags import decode
+from ..common.tiers import SCALED
 from ..scaling.plan import size_before_stop
 from ..state.operation_tags import HIDDEN, read_record
 
 SAFETY_BACKUP = "before-restore-"
+_CACHES = {"lambdafs": "λFS", "hopsfs": "HopsFS"}
 
 
 class Stage(Enum):
@@ -28,8 +30,9 @@ class Stage(Enum):
     PASSWORD_PENDING = ("rotation", "servers or their clients may lack the new password or key")
     VERSIONS_MIXED = ("upgrade", "servers may run different versions")
     OLD_SECRET_VALID = ("rotation", "an old secret is still valid")
-    SETTINGS_CHANGED = ("experiment", "the deployment may have the experiment's settings, stale caches and VMs")
-    GROUPS_SCALED = ("experiment", "the VMs that it added may still be billed")
+    CACHE_ON = ("experiment", "NameNodes may still have the metadata cache on, and return stale data")
+    SETTINGS_CHANGED = ("experiment", "the deployment may still have its settings and files")
+    FILES_LEFT = ("experiment", "the deployment may still have its files")
     TYPES_DIFFER = ("resize", "VMs still have their old instance type")
     GROUPS_STOPPED = ("stop", "the clients or HopsFS NameNodes are scaled to zero")
     CACHES_STALE = ("reformat", "the NameNodes may still have the erased file system in their caches")
@@ -47,6 +50,12 @@ class Finding:
     variables: Mapping[str, str] = field(default_factory=dict)
     tags: Sequence[str] = ()
     purpose: str = "finish it"
+    detail: str = ""
+
+    @property
+    def state(self) -> str:
+        """What the operation has left."""
+        return self.detail or self.stage.consequence
 
 
 @dataclass(frozen=True)
@@ -172,12 +181,35 @@ def _was_replaced(earlier: Path, current: Path) -> bool:
     return not set(words[1:2] if is_key else words[1:]) <= set(current.read_bytes().split())
 
 
+def cached_systems(evidence: Evidence) -> list[str]:
+    """The file systems whose metadata cache an experiment has turned on."""
+    return [system for system in _CACHES if f"{system}_cache" in read_record(evidence.tags, "experiment").parts]
+
+
 def _experiment(evidence: Evidence) -> Finding | None:
     record = read_record(evidence.tags, "experiment")
     if not record.parts and not (evidence.experiment_dir / "groups.json").is_file():
         return None
-    stage = Stage.SETTINGS_CHANGED if "settings" in record.parts else Stage.GROUPS_SCALED
-    return Finding(stage, "experiment", {"experiment_file": record.note.get("experiment_file", HIDDEN)})
+    stage = Stage.SETTINGS_CHANGED if "settings" in record.parts else Stage.FILES_LEFT
+    detail = stage.consequence
+    if systems := cached_systems(evidence):
+        stage = Stage.CACHE_ON
+        detail = " and ".join(f"{_CACHES[system]}'s" for system in systems) + f" {stage.consequence}"
+    if added := _added_vms(evidence.instances, record.note.get("groups", "")):
+        detail += f"; it has added {added} billed VM{'' if added == 1 else 's'}"
+    variables = {"experiment_file": record.note.get("experiment_file", HIDDEN)}
+    purpose = "resume it, or to abandon it with --tags abandon"
+    return Finding(stage, "experiment", variables, purpose=purpose, detail=detail)
+
+
+def _added_vms(instances: Sequence[Instance], original: str) -> int:
+    """The number of VMs beyond the original sizes of the Auto Scaling groups, which are JSON."""
+    try:
+        sizes = {tier.component: int(json.loads(original)[tier.group]) for tier in SCALED}
+    except (KeyError, TypeError, ValueError):
+        return 0
+    running = [vm["tags"].get("Component") for vm in instances if vm["state"] in ("pending", "running")]
+    return sum(max(running.count(component) - size, 0) for component, size in sizes.items())
 
 
 def _resize(evidence: Evidence) -> Finding | None:

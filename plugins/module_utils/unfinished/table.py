@@ -7,7 +7,7 @@ stop.yml and teardown.yml are not listed, because they never check. Nothing stop
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from enum import Enum
 
@@ -34,12 +34,14 @@ class Run:
         tags: the selected tags of the playbook, or `all`; empty if a playbook of the user skips it.
         is_complete: whether it runs every changing task on every host.
         confirms_resize: whether it may change instance types.
+        may_restart: whether its options let it restart NameNodes, and it has not tried that yet.
     """
 
     playbook: str
     tags: frozenset[str] = frozenset({"all"})
     is_complete: bool = True
     confirms_resize: bool = False
+    may_restart: bool = False
 
 
 # These tags reach neither the tables nor the NameNodes, and restart no server with other binaries
@@ -51,27 +53,32 @@ _STOPPED_BY: Mapping[str, frozenset[Stage]] = {
     "site": _RESTORE,
     "scale": _RESTORE | {Stage.PASSWORD_PENDING},
     "namenode_jar": _RESTORE | {Stage.PASSWORD_PENDING},
-    "verify": _RESTORE | {Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED},
+    "verify": _RESTORE | {Stage.PASSWORD_PENDING, Stage.CACHE_ON, Stage.GROUPS_STOPPED},
     "backup": frozenset({Stage.TABLES_INCOMPLETE}),
     "restore": _NO_STAGE,
     "unblock": frozenset({Stage.TABLES_INCOMPLETE}),
     "rolling_restart": frozenset({Stage.TABLES_INCOMPLETE, Stage.VERSIONS_MIXED}),
     "upgrade": _RESTORE | {Stage.PASSWORD_PENDING},
     "renew": _RESTORE,
-    "benchmark": _DISTORTING | {Stage.SETTINGS_CHANGED},
-    "experiment": _DISTORTING,
+    "benchmark": _DISTORTING | {Stage.CACHE_ON, Stage.SETTINGS_CHANGED},
+    "experiment": _DISTORTING | {Stage.CACHE_ON},
+    "abandon": _DISTORTING,
     "other": _NO_STAGE,
 }
+# The tiers whose verification an operation stops; other operations stop that of all tiers
+_VERIFIED_BY = {Stage.CACHE_ON: ("driver", "openwhisk"), Stage.GROUPS_STOPPED: ("driver",)}
 _FINISHES: Mapping[str, frozenset[Stage]] = {
     "restore": _RESTORE,
     "unblock": frozenset({Stage.NAMENODES_BLOCKED}),
     "upgrade": frozenset({Stage.VERSIONS_MIXED}),
     "renew": frozenset({Stage.PASSWORD_PENDING, Stage.OLD_SECRET_VALID}),
-    "experiment": frozenset({Stage.SETTINGS_CHANGED, Stage.GROUPS_SCALED}),
+    "experiment": frozenset({Stage.SETTINGS_CHANGED, Stage.FILES_LEFT}),
+    "abandon": frozenset({Stage.CACHE_ON, Stage.SETTINGS_CHANGED, Stage.FILES_LEFT}),
 }
 FINISHED_BY_SITE: Mapping[Stage, list[str]] = {
     Stage.VERSIONS_MIXED: ["ndb", "zookeeper"],
     Stage.PASSWORD_PENDING: ["namenode_key", "ndb_password"],
+    Stage.CACHE_ON: ["hopsfs_cache", "lambdafs_cache", "settings"],
     Stage.SETTINGS_CHANGED: ["settings"],
     Stage.CACHES_STALE: ["hopsfs", "lambdafs"],
 }
@@ -86,12 +93,24 @@ def job(run: Run) -> str:
         return "unblock" if "namenodes" in run.tags else "other"
     if run.playbook in ("site", "start"):
         return "site"
-    return run.playbook
+    return "abandon" if run.playbook == "experiment" and "abandon" in run.tags else run.playbook
 
 
 def starts_namenodes(run: Run) -> bool:
     """Whether a run can format a file system or start NameNodes, and so needs proof that the tables are complete."""
-    return job(run) in ("site", "scale", "namenode_jar", "upgrade", "renew", "experiment") and _reaches_tables(run)
+    rows = ("site", "scale", "namenode_jar", "upgrade", "renew", "experiment", "abandon")
+    return job(run) in rows and _reaches_tables(run)
+
+
+def turns_cache_off(run: Run, stages: Collection[Stage]) -> bool:
+    """Whether a run restarts the NameNodes whose cache an experiment has left on, given the unfinished operations.
+
+    verify.yml and status.yml take no lock, so the experiment may still be running. A complete site.yml needs no extra
+    step. No NameNode may start during a restore, or get a password that NDB lacks.
+    """
+    is_own_work = job(run) == "site" and run.is_complete
+    is_safe = _STOPPED_BY["namenode_jar"].isdisjoint(stages)
+    return Stage.CACHE_ON in stages and job(run) not in ("verify", "other") and not is_own_work and is_safe
 
 
 def installs_servers(run: Run) -> bool:
@@ -114,7 +133,7 @@ def decide(run: Run, stage: Stage, needs_start: bool) -> Action:
     if row == "site" and stage is Stage.PASSWORD_PENDING and run.tags.isdisjoint({"all", "configure", "ndb"}):
         # Clients would get a password or key that the servers may not accept yet
         return Action.STOP if _reaches_tables(run) else Action.PROCEED
-    if stage is Stage.GROUPS_STOPPED and row == "verify" and run.tags.isdisjoint({"all", "verify", "driver"}):
+    if row == "verify" and stage in _VERIFIED_BY and run.tags.isdisjoint({"all", "verify", *_VERIFIED_BY[stage]}):
         return Action.PROCEED
     if stage not in _STOPPED_BY[row] or not _reaches_tables(run):
         return Action.PROCEED

@@ -15,6 +15,7 @@
     _state_note:
       experiment_file: "{{ experiment_file | lambdafs.cluster._or_empty }}"
       groups: "{{ __experiment_groups | to_json }}"
+      directory: "{{ __experiment.plan.workspaces.lambdafs.path | dirname }}"
 
 # After an interruption or an earlier series, the inventory may lack VMs that are starting, or have lost ones
 - name: Add the VMs of the series, or none of them
@@ -39,17 +40,27 @@
           The series of {{ _experiment_system }} could not get its VMs: {{ __experiment_obstacle }}. The groups have their former
           sizes again, and the same command resumes the experiment
 
-- name: Prepare λFS's NameNodes
-  when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
+- name: Announce the metadata cache before it is turned on
+  when: _experiment_system == 'hopsfs_cache' or _experiment_system == 'lambdafs' and lambdafs_eks | bool
   block:
-    - name: Find the OpenWhisk API for the clients
+    - name: Record the deployment for the callback that turns the cache off after an interruption
+      ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
+        __lambdafs_cached_deployment:
+          lambdafs_cluster_name: "{{ lambdafs_cluster_name }}"
+          lambdafs_state_dir: "{{ __lambdafs_state_dir }}"
+    - name: Record that the cache is on
       ansible.builtin.include_role:
-        name: lambdafs.cluster.eks_openwhisk
-        tasks_from: find.yml
-    # Each run restarts them, but the series first creates its directory
-    - name: Restart λFS's NameNodes if their caches may hold a deleted directory
-      ansible.builtin.include_tasks: restore_openwhisk.yml
-      when: lambdafs_namenode_cache | bool or __experiment_has_begun is defined
+        name: lambdafs.cluster.state
+        tasks_from: operation.yml
+      vars:
+        _state_started:
+          experiment: ["{{ __experiment_platform }}_cache"]
+
+- name: Find the OpenWhisk API for λFS's clients
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.eks_openwhisk
+    tasks_from: find.yml
+  when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
 
 - name: Record that a series has begun
   ansible.builtin.set_fact:

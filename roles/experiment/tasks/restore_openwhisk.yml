@@ -3,7 +3,7 @@
 - name: Restore OpenWhisk's release
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-  when: __experiment_release_marker is file or __experiment_ran_elsewhere
+  when: __experiment_release_marker is file or __experiment_ran_elsewhere | default(false)
 
 - name: Restart the NameNodes with the deployment's own configuration
   ansible.builtin.include_role:

@@ -2,6 +2,7 @@
 inputs:
   _state_checkpoint: first or second, in a playbook that checks for unfinished operations twice
   _state_finished: the operations that operation.yml records as finished
+  _state_has_restarted: for unfinished.yml, whether the run has already tried to turn off an experiment's caches
   _state_note: further values that operation.yml stores with a started operation
   _state_sizing_pending: the sizing values that sizing.yml does not record yet
   _state_sizing_stage: the stage whose sizing is recorded

@@ -27,7 +27,7 @@
     _state_unfinished: >-
       {{ __lambdafs_scope
          | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, _state_checkpoint | default('only'),
-                                             __lambdafs_run_databases, __lambdafs_given_databases) }}
+                                             __state_may_restart, __lambdafs_run_databases, __lambdafs_given_databases) }}
 
 - name: End the role if no operation is unfinished
   ansible.builtin.meta: end_role

@@ -20,9 +20,13 @@ __state_evidence:
   answers: "{{ dict(__state_marks.results | map(attribute='item') | zip(__state_marks.results)) }}"
   state_dir: "{{ __lambdafs_state_dir }}"
   experiment_dir: "{{ experiment_dir | default(__lambdafs_state_dir ~ '/experiments') | lambdafs.cluster._local_path }}"
+# Without the lock, an experiment may still be running. An experiment restarts the NameNodes anyway
+__state_may_restart: >-
+  {{ (state_lock | bool or __lambdafs_scope.playbook == 'experiment') and not ansible_check_mode
+     and ansible_skip_tags | intersect(['driver', 'openwhisk']) | length == 0 and not _state_has_restarted | default(false) }}
 __state_setting_names: >-
   {{ query('ansible.builtin.varnames', '^lambdafs_(namenode_deployments|.+_(count|instance_type))$',
-           '^(zookeeper|ndb_common)_(archive(_checksum)?|package_version)$', '^confirm_resize$') }}
+           '^(zookeeper|ndb_common)_(archive(_checksum)?|package_version)$', '^(confirm_resize|experiment_file)$') }}
 __state_settings: >-
   {{ dict(__state_setting_names
           | zip(query('ansible.builtin.vars', *__state_setting_names) | map('lambdafs.cluster._or_empty'))) }}

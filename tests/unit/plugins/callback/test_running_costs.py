@@ -1,4 +1,4 @@
-"""A hangup ends the run, whenever it arrives."""
+"""A hangup or Ctrl-C ends the run, whenever it arrives."""
 
 from __future__ import annotations
 
@@ -6,6 +6,8 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+
+import pytest
 
 from tests.repository import ROOT
 
@@ -22,7 +24,7 @@ import os, signal
 from ansible.plugins.callback import CallbackBase
 
 signal.signal(signal.SIGHUP, signal.SIG_DFL)  # the tests may run under nohup
-os.register_at_fork(before=lambda: signal.raise_signal(signal.SIGHUP))
+os.register_at_fork(before=lambda: signal.raise_signal(signal.%s))
 
 class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
@@ -31,10 +33,11 @@ class CallbackModule(CallbackBase):
 INTERRUPTED = 99
 
 
-def test_a_hangup_during_the_start_of_a_task_ends_the_run(tmp_path):
+@pytest.mark.parametrize("name", ["SIGHUP", "SIGINT"])
+def test_a_signal_during_the_start_of_a_task_ends_the_run(tmp_path, name):
     (tmp_path / "play.yml").write_text(PLAY)
     (tmp_path / "callback_plugins").mkdir()
-    (tmp_path / "callback_plugins/hangup.py").write_text(HANGUP)
+    (tmp_path / "callback_plugins/hangup.py").write_text(HANGUP % name)
     (tmp_path / "ansible.cfg").write_text(
         f"[defaults]\ncollections_path = {ROOT}/collections\ncallbacks_enabled = lambdafs.cluster.running_costs\n"
     )

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from dataclasses import replace
+from functools import partial
 from itertools import combinations
 from pathlib import Path
 
@@ -22,6 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.findin
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.plan import plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished.table import Run, decide
 from ansible_collections.lambdafs.cluster.plugins.modules._ndb_marks_info import ARGUMENT_SPEC
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import playbook_command
 
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import ENTRY_POINTS, tasks_of
@@ -35,6 +38,7 @@ MARKS = {
     "upgrade": {"Unfinished:upgrade": "ndb", "Unfinished:upgrade:ndb_common_archive": "/new.tgz"},
     "rotation": {"Unfinished:rotation": "ndb_password"},
     "experiment": {"Unfinished:experiment": "groups settings", "Unfinished:experiment:experiment_file": "my.yml"},
+    "cache": {"Unfinished:experiment": "groups lambdafs_cache settings"},
     "resize": {"Sizing:ndb_datanode": "count=1 instance_type=r5.large"},
 }
 
@@ -49,7 +53,7 @@ def evidence(*operations, answer=CLEAN, state="running", **changes):
 
 def run_of(text):
     playbook, _, tags = text.partition(" ")
-    return Run(playbook, frozenset(tags.split(",")), False) if tags else Run(playbook)
+    return Run(playbook, frozenset((tags or "all").split(",")), is_complete=not tags, may_restart=True)
 
 
 def command(playbook, variables):
@@ -73,33 +77,35 @@ def advice(text):
 @pytest.mark.parametrize(
     ("run", "row"),
     {
-        "site": "SSFFPFPPPF",
-        "start": "RRFFPFPPPF",
-        "site ndb": "RRPPPPPPPP",
-        "site driver": "SSSPPPPPPP",
-        "site openwhisk": "SSSPPPPPPP",
-        "site namenodes": "SSSPPPPPPP",
-        "site service": "SSSPPPPPPP",
-        "start driver": "SSSPPPPPPP",
-        "site zookeeper": "PPPPPPPPPP",
-        "site compute,eks": "PPPPPPPPPP",
-        "scale": "SSSPPPPPPP",
-        "scale scaling": "PPPPPPPPPP",
-        "namenode_jar": "SSSPPPPPPP",
-        "verify": "SSSPPPPPSP",
-        "verify ndb": "SSSPPPPPPP",
-        "backup": "SPPPPPPPPP",
-        "restore": "FFPPPPPPPP",
-        "restore namenodes": "SFPPPPPPPP",
-        "restore drill": "PPPPPPPPPP",
-        "restore state": "PPPPPPPPPP",
-        "rolling_restart": "SPPSPPPPPP",
-        "upgrade": "SSSFPPPPPP",
-        "upgrade zookeeper": "SSSFPPPPPP",
-        "renew": "SSFPFPPPPP",
-        "benchmark": "SSSSPSPPSS",
-        "experiment": "SSSSPFFPSS",
-        "status": "PPPPPPPPPP",
+        "site": "SSFFPFFPPPF",
+        "start": "RRFFPFFPPPF",
+        "site ndb": "RRPPPPPPPPP",
+        "site driver": "SSSPPPPPPPP",
+        "site openwhisk": "SSSPPPPPPPP",
+        "site namenodes": "SSSPPPPPPPP",
+        "site service": "SSSPPPPPPPP",
+        "start driver": "SSSPPPPPPPP",
+        "site zookeeper": "PPPPPPPPPPP",
+        "site compute,eks": "PPPPPPPPPPP",
+        "scale": "SSSPPPPPPPP",
+        "scale scaling": "PPPPPPPPPPP",
+        "namenode_jar": "SSSPPPPPPPP",
+        "verify": "SSSPPSPPPSP",
+        "verify ndb": "SSSPPPPPPPP",
+        "backup": "SPPPPPPPPPP",
+        "restore": "FFPPPPPPPPP",
+        "restore namenodes": "SFPPPPPPPPP",
+        "restore drill": "PPPPPPPPPPP",
+        "restore state": "PPPPPPPPPPP",
+        "rolling_restart": "SPPSPPPPPPP",
+        "upgrade": "SSSFPPPPPPP",
+        "upgrade zookeeper": "SSSFPPPPPPP",
+        "renew": "SSFPFPPPPPP",
+        "benchmark": "SSSSPSSPPSS",
+        "experiment": "SSSSPSFFPSS",
+        "experiment abandon": "SSSSPFFFPSS",
+        "verify openwhisk": "SSSPPSPPPPP",
+        "status": "PPPPPPPPPPP",
     }.items(),
 )
 def test_the_decision_table(run, row):
@@ -178,6 +184,72 @@ def test_a_run_that_only_restores_the_settings_of_an_experiment_prints_the_comma
     assert advice(planned(run, evidence("experiment"))["notice"]) == ("experiment", {"experiment_file": "my.yml"})
 
 
+@pytest.mark.parametrize(
+    "run", ["backup", "benchmark", "experiment", "experiment abandon", "renew", "restore", "rolling_restart", "upgrade"]
+)
+def test_the_next_playbook_turns_the_cache_off_before_it_proceeds_or_stops(run):
+    found = planned(run, evidence("experiment", "cache"))
+    assert (found["caches_to_turn_off"], found["refusal"]) == (["lambdafs"], "")
+
+
+@pytest.mark.parametrize(("run", "before"), [("scale", "first"), ("site ndb", "first"), ("namenode_jar", "only")])
+def test_some_playbooks_turn_the_cache_off_at_their_second_check(run, before):
+    first, second = (planned(run, evidence("cache"), checkpoint) for checkpoint in (before, "second"))
+    assert (first["caches_to_turn_off"], first["needs_second_check"]) == ([], True)
+    assert second["caches_to_turn_off"] == ["lambdafs"]
+
+
+def test_a_complete_site_turns_the_cache_off_by_its_own_steps():
+    found = planned("site", evidence("cache"), "second")
+    assert (found["caches_to_turn_off"], "lambdafs_cache" in found["finished_by_site"]["experiment"]) == ([], True)
+
+
+@pytest.mark.parametrize(
+    ("run", "is_refused"), [("status", False), ("backup", False), ("verify", True), ("experiment", True)]
+)
+def test_a_run_that_may_not_restart_the_namenodes_names_the_cache(run, is_refused):
+    found = plan(Run(run, may_restart=run in ("status", "verify")), evidence("experiment", "cache"), {}, command)
+    assert (found["caches_to_turn_off"], bool(found["refusal"])) == ([], is_refused)
+    assert "λFS's NameNodes" in found["notice"]
+    assert advice(found["notice"]) == ("experiment", {"experiment_file": "my.yml"})
+
+
+@pytest.mark.parametrize(
+    "found",
+    [
+        evidence("cache", "restore"),
+        evidence("cache", "rotation"),
+        evidence("cache", state="stopped"),
+        evidence("cache", answer={"problem": "timed out"}),
+        evidence(tags=MARKS["cache"] | {"Sizing:metadata": "namenode_deployments=2"}),
+    ],
+)
+def test_no_namenode_restarts_unless_that_is_safe(found):
+    assert planned("backup", found, lambdafs_namenode_deployments=4)["caches_to_turn_off"] == []
+
+
+@pytest.mark.parametrize(("clients", "expected"), [(1, []), (3, ["2 billed VMs"])])
+def test_only_the_vms_that_an_experiment_has_added_are_reported(clients, expected):
+    sizes = json.dumps({"client_lambdafs": 1, "client_hopsfs": 2, "namenode_hopsfs": 0})
+    found = evidence(tags=MARKS["experiment"] | {"Unfinished:experiment:groups": sizes})
+    vms = [{"state": state, "tags": {"Component": "LambdaFSClientVM"}} for state in ["running"] * clients + ["stopped"]]
+    notice = planned("backup", replace(found, instances=[*found.instances, *vms]))["notice"]
+    assert re.findall(r"\w+ \w+ VMs?", notice) == expected
+
+
+@pytest.mark.parametrize(("file", "continues"), [("my.yml", True), ("./my.yml", True), ("other.yml", False)])
+def test_only_the_same_experiment_claims_to_continue(file, continues):
+    notice = planned("experiment", evidence("experiment"), experiment_file=file)["notice"]
+    assert ("continues" in notice, "abandons my.yml" in notice) == (continues, not continues)
+
+
+def test_the_advice_lacks_the_variables_of_the_refused_benchmark():
+    given = ["benchmark_name=write lambdafs_size=trial", '{"benchmark_threads": 3}']
+    real = partial(playbook_command, {"args": ["benchmark.yml"], "extra_vars": given}, {}, [])
+    problem = plan(Run("benchmark"), evidence("experiment"), {}, real)["refusal"]
+    assert problem.endswith("lambdafs.cluster.experiment -e lambdafs_size=trial -e experiment_file=my.yml")
+
+
 def test_a_confirmed_site_finishes_a_resize():
     assert advice(planned("site", evidence("resize"))["notice"]) == ("site", {"confirm_resize": "c"})
     assert decide(Run("site", confirms_resize=True), Stage.TYPES_DIFFER, False).name == "FINISH"
@@ -227,6 +299,7 @@ class Deployment:
             found = planned(run, self.evidence(), **variables)
             assert found["refusal"] or self.state == "running", "this playbook needs running VMs"
             done = {"restore": {"restore", "tables"}, "renew": {"rotation"}}.get(playbook, {playbook})
+        done |= {"cache"} if "experiment" in done else set()
         if not found["refusal"]:
             self.operations -= done
         return found["refusal"]
@@ -264,7 +337,7 @@ def test_a_rotation_is_found_by_its_files(tmp_path, name, earlier, current, is_u
 def test_an_old_password_and_an_experiment_are_found_without_tags(tmp_path):
     (tmp_path / "groups.json").touch()
     found = findings(evidence(answer=CLEAN | {"old_password": True}, experiment_dir=tmp_path))
-    assert [one.stage for one in found] == [Stage.OLD_SECRET_VALID, Stage.GROUPS_SCALED]
+    assert [one.stage for one in found] == [Stage.OLD_SECRET_VALID, Stage.FILES_LEFT]
 
 
 def test_a_record_keeps_its_note_until_the_last_part_is_done():
