@@ -5,9 +5,13 @@
     name: lambdafs.cluster.benchmark
     tasks_from: discard.yml
 
-- name: Delete the experiment's directory
+- name: Delete the experiment's software and directory
   when: inventory_hostname in __experiment_drivers and inventory_hostname == groups['driver_' ~ driver_vm_system] | first
   block:
+    - name: Delete the variants' software
+      ansible.builtin.include_tasks: unstage.yml
+      when: driver_vm_system == 'lambdafs'
+
     - name: Locate Hadoop and Java
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
