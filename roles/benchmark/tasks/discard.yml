@@ -9,7 +9,7 @@
       lambdafs.cluster._transient_unit:
         name: "{{ item }}"
         state: stopped
-      loop: "{{ __benchmark_units if group_names | select('match', 'driver_|client_') is any else [] }}"
+      loop: "{{ __benchmark_units.values() | list if group_names | select('match', 'driver_|client_') is any else [] }}"
 
     - name: Stop the CPU sampler and the pause of unattended upgrades
       lambdafs.cluster._benchmark_cpu:
