@@ -5,6 +5,7 @@ from __future__ import annotations
 import grp
 import json
 import os
+import socket
 import sys
 import zipfile
 from getpass import getuser
@@ -18,32 +19,42 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 
 from tests.e2e.harness.leaks import Recording
 from tests.repository import ROOT
-from tests.unit.roles.test_benchmark_dialogue import UTILITY, directory  # noqa: F401 - a fixture
+from tests.unit.roles.test_benchmark_dialogue import directory  # noqa: F401 - a fixture
 from tests.unit.static_hosts import play, write_inventory
-from tests.unit.test_guards import no_units
 
 MARK = "hush-hush"
-# Runs the program to its end, unless a file `refuse` is in its directory
+# Refuses if there is a file `refuse`. A unit runs for as long as a file has its name
 SYSTEMD_RUN = f"""#!{sys.executable}
-import os, subprocess, sys
+import pathlib, subprocess, sys
+here = pathlib.Path(__file__).parent
 unit = dict(word.split("=", 2)[1:] for word in sys.argv if word.startswith("--property="))
-if os.path.exists(unit["WorkingDirectory"] + "/../refuse"):
+if (here / "refuse").exists():
     sys.exit("Failed to start transient service unit")
-with open(unit["StandardOutput"].removeprefix("append:"), "a") as log:
-    argv = [sys.executable, *sys.argv[sys.argv.index("--") + 2 :]]
-    subprocess.run(argv, cwd=unit["WorkingDirectory"], stdout=log, stderr=log)
+(running := here / (unit["Description"] + ".service")).touch()
+argv = [word.replace("/usr/bin/python3", sys.executable) for word in sys.argv[sys.argv.index("--") + 1 :]]
+log = open(unit["StandardOutput"].removeprefix("append:"), "a")
+subprocess.Popen(["sh", "-c", '"$@"; rm -f "$0"', running, *argv], cwd=unit["WorkingDirectory"], stdout=log, stderr=log)
 """
+SYSTEMCTL = """#!/bin/sh
+for unit; do :; done
+cd "$(dirname "$0")"
+[ "$1" != stop ] || rm -f "$unit"
+[ ! -e "$unit" ] || echo ActiveState=active
+"""
+UTILITY = "import sys; from lab.hadoop import interactive_test as it; it.KEY = '.'; sys.exit(it.main(sys.argv[1:]))"
 JAVA = f"""#!/bin/sh
 [ "$1" != -version ] || {{ echo 'openjdk version "1.8"' >&2; exit 0; }}
 echo "Picked up $*"
-PYTHONPATH={ROOT} exec {sys.executable} -c "{UTILITY}"
+while [ "$1" != -l ]; do shift; done
+PYTHONPATH={ROOT} exec {sys.executable} -c "{UTILITY}" "$@"
 """
 
 
 @pytest.fixture
 def runs(directory):  # noqa: F811
     """Runs the role with each set of variables in one playbook, and returns its output with what a callback gets."""
-    for name, text in {"systemd-run": SYSTEMD_RUN, "bin/java": JAVA, "bin/hdfs": "#!/bin/sh\necho Hadoop 3\n"}.items():
+    programs = {"systemd-run": SYSTEMD_RUN, "systemctl": SYSTEMCTL, "bin/java": JAVA}
+    for name, text in (programs | {"bin/hdfs": "#!/bin/sh\necho Hadoop 3\n"}).items():
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text, encoding="utf-8")
         (directory / name).chmod(0o755)
@@ -55,17 +66,20 @@ def runs(directory):  # noqa: F811
     (directory / "output").mkdir()
     (directory / "output/earlier.txt").touch()
     (directory / "my paths").write_text("/a\n", encoding="utf-8")
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        port = listener.getsockname()[1]
     given = {
         **{f"benchmark_{name}": str(directory) for name in ("dir", "hadoop_home", "conf_dir", "java_home")},
         "benchmark_jar": "utility.jar",
         "benchmark_java_options": [f"-Dstore.password={MARK}"],
         "benchmark_paths_file": str(directory / "my paths"),
+        "benchmark_port": port,
         "benchmark_results_dir": str(directory / "results"),
         "benchmark_trials": 1,
         "lambdafs_ssh_timeout": 0,
         "lambdafs_ssh_user": getuser(),
         "private_ip_address": "127.0.0.1",
-        "__benchmark_run_dir": str(directory / "run"),
+        "__benchmark_run_dir": f"{directory}/run-{{{{ item | default('driver') }}}}",
         "__benchmark_sampled_hosts": [],  # the sampler needs root
         "__lambdafs_ssh_group": grp.getgrgid(os.getgid()).gr_name,
     }
@@ -85,9 +99,9 @@ def runs(directory):  # noqa: F811
         playbook = directory / "play.json"
         one = {"hosts": "driver", "gather_facts": False, "vars": {"benchmark_system": "hopsfs"}, "tasks": tasks}
         playbook.write_text(json.dumps([one]), encoding="utf-8")
-        inventory = write_inventory(directory, {"driver_hopsfs": ["driver"], "vms": ["gone"]}, unreachable=["gone"])
+        inventory = write_inventory(directory, {"vms": ["driver", "client", "gone"]}, unreachable=["gone"])
         (directory / "given.json").write_text(json.dumps(given), encoding="utf-8")
-        environment = {"PATH": no_units(directory)}
+        environment = {"PATH": f"{directory}{os.pathsep}{os.environ['PATH']}"}
         recording = Recording.start(directory / "recording", environment)
         del environment["ANSIBLE_VAULT_PASSWORD_FILE"]
         code, output = play(playbook, inventory, "-vvv", "--diff", "-e", f"@{directory}/given.json", **environment)
@@ -104,7 +118,7 @@ def client_of(home):
 @pytest.mark.slow
 def test_each_run_stores_its_own_results_and_no_secret(directory, runs):  # noqa: F811
     output = runs(
-        {"_benchmark_experiment": {"client": client_of(directory)}},
+        {"_benchmark_experiment": {"client": client_of(directory)}, "benchmark_followers": ["client"]},
         {"benchmark_name": "reads_v2", "benchmark_system": "lambdafs"},  # without a kubeconfig
         {"file": {"path": str(directory / "refuse"), "state": "touch"}},
         {"benchmark_name": "write"},
@@ -113,15 +127,20 @@ def test_each_run_stores_its_own_results_and_no_secret(directory, runs):  # noqa
     valid, unproven, refused = (
         json.loads((folders[name] / "manifest.json").read_bytes()) for name in ("stat", "reads_v2", "write")
     )
-    assert (valid["outcome"]["problems"], valid["outcome"]["operations"]) == ([], {"successful": 32, "failed": 0})
+    assert (valid["outcome"]["problems"], valid["outcome"]["operations"]) == ([], {"successful": 64, "failed": 0})
     assert (valid["versions"]["java"], valid["versions"]["hadoop"]) == (['openjdk version "1.8"'], ["Hadoop 3"])
     assert (valid["namenode_cache"], valid["settings"]["benchmark_trials"]) == (False, 1)
     assert valid["vms"]["driver"]["ansible_processor_vcpus"] == os.cpu_count()
-    assert sorted(path.name for path in folders["stat"].iterdir()) == ["leader.log", "manifest.json", "output"]
+    assert sorted(path.name for path in folders["stat"].iterdir()) == [
+        "follower-client.log",
+        "leader.log",
+        "manifest.json",
+        "output",
+    ]
     assert [len(list(folders[name].glob("output/*"))) for name in ("stat", "reads_v2")] == [2, 2]  # with the warm-up
     assert ["kubeconfig" in problem for problem in unproven["outcome"]["problems"]] == [True, True]
     assert (refused["outcome"]["phase"], refused["unit"]) == ("not started", {})
-    assert ("rescued=2" in output, (directory / "run").exists()) == (True, False)
+    assert ("rescued=2" in output, list(directory.glob("run-*"))) == (True, [])
     stored = "".join(path.read_text(encoding="utf-8") for path in (directory / "results").rglob("*.*"))
     assert ("Picked up" in stored, MARK in stored, MARK in output) == (True, False, False)
 
@@ -135,4 +154,4 @@ def test_a_run_that_fails_a_check_changes_nothing(directory, runs):  # noqa: F81
     )
     causes = ("benchmark_threads is 0", "gone cannot be reached", "expected ffffffffffff", "rescued=3")
     assert [cause for cause in causes if cause not in output] == []
-    assert [name for name in ("run", "results") if (directory / name).exists()] == []
+    assert [name for name in ("run-driver", "results") if (directory / name).exists()] == []
