@@ -3,6 +3,7 @@
 # 1. Reruns on one deployment: those of this checkout, and of the commit BASE if set, with the accelerator on and off.
 # 2. site.yml from an empty account with waits like AWS's, and a rerun without and with CLIENTS clients (200).
 # Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml and status.yml, at trial size)
+#        bench/run.sh --experiment         (only bench/experiment.py, at trial size)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -72,6 +73,17 @@ start() {
   environment=$(python -m lab env)
   eval "$environment"
 }
+
+if [ "${1:-}" = --experiment ]; then
+  (
+    unset LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
+    start
+    settings='-e lambdafs_size=trial'
+    deploy setup "$PWD"
+    python -m bench.experiment
+  )
+  exit
+fi
 
 (
   unset LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
