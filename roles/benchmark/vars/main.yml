@@ -33,7 +33,8 @@ __benchmark_config:
   followers: "{{ benchmark_followers | map('extract', hostvars, 'private_ip_address') }}"
   user: "{{ lambdafs_ssh_user }}"
 
-# λFS's random workload writes to the utility's own directory; output/.. is that one even where benchmark_dir is a link
+# λFS's random workload writes to the utility's own directory; output/.. is that one even where benchmark_dir is a link.
+# The files have no templates, because that lookup copies all variables, and every run compares them
 __benchmark_setup:
   - path: "{{ benchmark_dir }}/output"
     <<: &directory
@@ -46,11 +47,14 @@ __benchmark_setup:
   - {path: "{{ benchmark_dir }}/random_workload_data", <<: *directory}
   - {path: "{{ benchmark_dir }}/latencies", <<: *directory}
   - path: "{{ benchmark_dir }}/config.yaml"
-    content: "{{ lookup('ansible.builtin.template', 'config.yaml.j2') }}"
+    content: |-
+      # Written by Ansible, role benchmark
+      {{ __benchmark_config | lambdafs.cluster.benchmark_config | to_nice_yaml(indent=2, sort_keys=false) }}
     mode: "0644"
     <<: *owner
   - path: "{{ benchmark_dir }}/workload.yaml"
-    content: "{{ lookup('ansible.builtin.template', 'workload.yaml.j2') }}"
+    content: "# Written by Ansible, role benchmark. The utility reads it as Java properties\n\
+      {{ (__benchmark_settings | lambdafs.cluster.benchmark_workload).items() | map('join', ': ') | join('\n') }}\n"
     mode: "0644"
     <<: *owner
 

@@ -54,13 +54,12 @@ def templar(system: str, **changes: Any) -> Templar:
 
 
 def render(name: str, system: str, **changes: Any) -> str:
-    text = (ROLE / "templates" / name).read_text(encoding="utf-8")
-    rendered: str = templar(system, **changes).template(trust_as_template(text))
-    return rendered
+    files = templar(system, **changes).template(trust_as_template("{{ __benchmark_setup }}"))
+    return next(str(file["content"]) for file in files if file["path"].endswith(name))
 
 
 def test_config_of_lambdafs_has_every_client_as_a_follower() -> None:
-    assert yaml.safe_load(render("config.yaml.j2", "lambdafs")) == {
+    assert yaml.safe_load(render("config.yaml", "lambdafs")) == {
         "namenodeEndpoint": "hdfs://10.0.0.1:9000/",
         "hdfsConfigFile": "/opt/hadoop/etc/hadoop/hdfs-site.xml",
         "commanderExecutesToo": True,
@@ -69,7 +68,7 @@ def test_config_of_lambdafs_has_every_client_as_a_follower() -> None:
 
 
 def test_config_of_hopsfs_names_a_namenode() -> None:
-    assert yaml.safe_load(render("config.yaml.j2", "hopsfs")) == {
+    assert yaml.safe_load(render("config.yaml", "hopsfs")) == {
         "namenodeEndpoint": "hdfs://10.0.0.19:8020/",
         "hdfsConfigFile": "/opt/hadoop/etc/hadoop/hdfs-site.xml",
         "followers": [],
@@ -77,7 +76,7 @@ def test_config_of_hopsfs_names_a_namenode() -> None:
 
 
 def test_workload_is_yaml_and_java_properties_alike() -> None:
-    text = render("workload.yaml.j2", "lambdafs", benchmark_workload_extra={"benchmark.random.seed": 7})
+    text = render("workload.yaml", "lambdafs", benchmark_workload_extra={"benchmark.random.seed": 7})
     comment, *lines = text.splitlines()
     assert comment.startswith("# ")
     properties = dict(line.split(": ") for line in lines)
@@ -101,7 +100,7 @@ def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], optio
 
 
 def test_leader_and_followers_may_write_where_they_run() -> None:
-    found = templar("lambdafs", ansible_search_path=[str(ROLE)])
+    found = templar("lambdafs")
     owners = {entry["path"]: entry["owner"] for entry in found.template(trust_as_template("{{ __benchmark_setup }}"))}
     assert owners["/opt/lambdafs-benchmark/output/.."] == "ubuntu"
     assert "output/.." in role_variables()["__benchmark_directories"]["follower"]
