@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import gc
+import inspect
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
@@ -74,3 +75,4 @@ def _import(names: tuple[str, ...]) -> None:
     with suppress(ImportError):  # the module that needs the library reports that it is missing
         for name in names:
             import_module(name)
+    inspect.stack()  # indexes the files of all modules, which each fork with an empty loop would otherwise do
