@@ -132,9 +132,10 @@ molecule: venv system ## each role in containers of its own, or the one in SCENA
 	  CONTAINERS_CONF="$(CURDIR)/build/containers.conf" molecule test $(if $(SCENARIO),--scenario-name $(SCENARIO),--all)
 
 .PHONY: bench
-bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, an experiment's reset and results, the firewall's plan, and the registration of NameNodes
+bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, an experiment's CPU time, reset and results, the firewall's plan, and the registration of NameNodes
 	$(call heading,bench)
 	@bench/run.sh $(RERUNS)
+	@bench/run.sh --experiment
 	@PYTHONPATH=collections python -m bench.schema
 	@PYTHONPATH=collections python -m bench.backup
 	@PYTHONPATH=collections python -m bench.reset
