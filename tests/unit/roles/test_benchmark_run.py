@@ -54,6 +54,7 @@ PYTHONPATH={ROOT} exec {sys.executable} -c "{UTILITY}" "$@"
 def runs(directory):  # noqa: F811
     """Runs the role with each set of variables in one playbook, and returns its output with what a callback gets."""
     programs = {"systemd-run": SYSTEMD_RUN, "systemctl": SYSTEMCTL, "bin/java": JAVA}
+    programs["journalctl"] = f"#!/bin/sh\necho 'last {MARK}'\necho first\n"
     for name, text in (programs | {"bin/hdfs": "#!/bin/sh\necho Hadoop 3\n"}).items():
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text, encoding="utf-8")
@@ -99,7 +100,8 @@ def runs(directory):  # noqa: F811
         playbook = directory / "play.json"
         one = {"hosts": "driver", "gather_facts": False, "vars": {"benchmark_system": "hopsfs"}, "tasks": tasks}
         playbook.write_text(json.dumps([one]), encoding="utf-8")
-        inventory = write_inventory(directory, {"vms": ["driver", "client", "gone"]}, unreachable=["gone"])
+        groups = {"vms": ["driver"], "namenode_hopsfs": ["client", "gone"]}
+        inventory = write_inventory(directory, groups, unreachable=["gone"])
         (directory / "given.json").write_text(json.dumps(given), encoding="utf-8")
         environment = {"PATH": f"{directory}{os.pathsep}{os.environ['PATH']}"}
         recording = Recording.start(directory / "recording", environment)
@@ -131,12 +133,10 @@ def test_each_run_stores_its_own_results_and_no_secret(directory, runs):  # noqa
     assert (valid["versions"]["java"], valid["versions"]["hadoop"]) == (['openjdk version "1.8"'], ["Hadoop 3"])
     assert (valid["namenode_cache"], valid["settings"]["benchmark_trials"]) == (False, 1)
     assert valid["vms"]["driver"]["ansible_processor_vcpus"] == os.cpu_count()
-    assert sorted(path.name for path in folders["stat"].iterdir()) == [
-        "follower-client.log",
-        "leader.log",
-        "manifest.json",
-        "output",
-    ]
+    names = sorted(path.name for path in folders["stat"].iterdir())
+    assert names == ["follower-client.log", "leader.log", "manifest.json", "namenodes", "output"]
+    assert (folders["stat"] / "namenodes/client.log").read_text(encoding="utf-8") == "first\nlast (hidden)\n"
+    assert "Some NameNode logs were not stored" in output
     assert [len(list(folders[name].glob("output/*"))) for name in ("stat", "reads_v2")] == [2, 2]  # with the warm-up
     assert ["kubeconfig" in problem for problem in unproven["outcome"]["problems"]] == [True, True]
     assert (refused["outcome"]["phase"], refused["unit"]) == ("not started", {})
