@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
@@ -15,6 +16,11 @@ from ..common.checksums import sha256_of
 STAGE = "/var/tmp/lambdafs-variants"  # noqa: S108 - used only if root has created and marked it
 _MARK = "created-by-lambdafs.cluster"
 _UPLOADED = ".uploaded"
+_PARTIAL = ".partial"
+# The mode identifies the empty directory before it gets the mark, and after it has lost it
+_UNMARKED_MODE = 0o1700
+# An interrupted ansible.builtin.copy leaves a file with the prefix
+_OWN_NAME = re.compile(r"(\.ansible_tmp\w+)?[0-9a-f]{64}(\.jar)?(\.uploaded|\.partial)?")
 
 
 class StageError(Exception):
@@ -22,7 +28,9 @@ class StageError(Exception):
 
 
 def _is_ours(stage: Path) -> bool:
-    return not stage.is_symlink() and (stage / _MARK).is_file() and stage.stat().st_uid == os.geteuid()
+    if stage.is_symlink() or not stage.is_dir() or stage.stat().st_uid != os.geteuid():
+        return False
+    return (stage / _MARK).is_file() or (stage.stat().st_mode & 0o1777 == _UNMARKED_MODE and not any(stage.iterdir()))
 
 
 def install(
@@ -38,11 +46,11 @@ def install(
         StageError: somebody else has created the directory.
     """
     if not os.path.lexists(stage):
-        stage.mkdir()
-        (stage / _MARK).touch()
-        stage.chmod(0o755)
+        stage.mkdir(_UNMARKED_MODE)
     if not _is_ours(stage):
         raise StageError(f"{stage} exists, expected only the directory that an experiment creates there: move it away")
+    (stage / _MARK).touch()
+    stage.chmod(0o755)
     missing = []
     for file in files:
         path = stage / Path(file["path"]).name
@@ -53,7 +61,7 @@ def install(
             missing.append({**file, "dest": str(uploaded)})
         elif file["is_archive"]:
             # A directory gets its name only when it is complete
-            partial = path.with_suffix(".partial")
+            partial = path.with_suffix(_PARTIAL)
             partial.mkdir(exist_ok=True)
             run(["tar", "-xf", str(uploaded), "-C", str(partial), "--strip-components=1", "--no-same-owner"])
             partial.chmod(0o755)
@@ -65,15 +73,21 @@ def install(
 
 
 def remove(stage: Path, check_mode: bool) -> bool:
-    """Delete the directory if an experiment has created it, and return whether it has."""
+    """Delete the variants' software, and the directory unless it has other entries. Return whether anything changes."""
     if not _is_ours(stage):
         return False
+    entries = {*stage.iterdir()} - {stage / _MARK}
+    own = {path for path in entries if _OWN_NAME.fullmatch(path.name) and not path.is_symlink()}
     if not check_mode:
-        # The mark goes last, so that the next run finishes an interrupted removal
-        for path in sorted(stage.iterdir(), key=lambda path: path.name == _MARK):
-            if path.is_dir() and not path.is_symlink():
-                shutil.rmtree(path)
+        for path in sorted(own, key=lambda path: path.suffix != _PARTIAL):
+            if path.is_dir():
+                # Renamed first, because `install` takes a directory with its final name for complete
+                shutil.rmtree(path.rename(path.with_suffix(_PARTIAL)))
             else:
                 path.unlink()
-        stage.rmdir()
-    return True
+        if own == entries:
+            # The mark goes last, so that the next run finishes an interrupted removal
+            stage.chmod(_UNMARKED_MODE)
+            (stage / _MARK).unlink(missing_ok=True)
+            stage.rmdir()
+    return bool(own) or not entries

@@ -2,8 +2,10 @@
 
 import shutil
 import subprocess
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.common.checksums import sha256_of
@@ -69,8 +71,9 @@ def test_a_jar_that_changed_after_the_plan_is_not_installed(work, tmp_path):
     assert [file["source"] for file in staged(tmp_path / "stage", uploads)] == [str(tmp_path / "mine.jar")]
 
 
-@pytest.mark.parametrize("name", ["mine", "link"])
+@pytest.mark.parametrize("name", ["mine", "link", "empty"])
 def test_a_directory_of_the_user_is_neither_used_nor_deleted(tmp_path, name):
+    (tmp_path / "empty").mkdir(0o700)
     (tmp_path / "mine").mkdir()
     (tmp_path / "mine/notes").touch()
     install(tmp_path / "other", [], run)
@@ -80,6 +83,44 @@ def test_a_directory_of_the_user_is_neither_used_nor_deleted(tmp_path, name):
         install(tmp_path / name, [], run)
     assert not remove(tmp_path / name, check_mode=False)
     assert sorted(tmp_path.rglob("*")) == before
+
+
+def test_files_of_the_user_beside_the_variants_stay(work, tmp_path):
+    uploads, stage = files_of(work, mine={"software": "build"})["mine"]["uploads"], tmp_path / "stage"
+    staged(stage, uploads)
+    name = uploads[0]["checksum"]
+    for left in (f"{name}.partial/bin", f"{name}.bak/bin"):
+        (stage / left).mkdir(parents=True)
+    for left in (f"{name}.jar.uploaded", f".ansible_tmpa_1b2c3d{name}.uploaded", "my notes"):
+        (stage / left).touch()
+    (stage / "current").symlink_to(name)
+    assert [remove(stage, check_mode) for check_mode in (True, False, False)] == [True, True, False]
+    kept = {path.name for path in stage.iterdir()}
+    assert kept == {f"{name}.bak", "my notes", "current", "created-by-lambdafs.cluster"}
+    assert staged(stage, uploads) == []
+
+
+@pytest.mark.parametrize("step", ["touch", "rmdir"])
+@pytest.mark.parametrize("is_resumed", [True, False])
+def test_a_directory_that_an_interruption_left_without_its_mark_is_still_ours(tmp_path, step, is_resumed):
+    stage = tmp_path / "stage"
+    with patch.object(Path, step, side_effect=KeyboardInterrupt), suppress(KeyboardInterrupt):
+        install(stage, [], run)
+        remove(stage, check_mode=False)
+    if is_resumed:
+        install(stage, [], run)
+        assert stage.stat().st_mode & 0o1777 == 0o755
+    assert (remove(stage, check_mode=False), stage.exists()) == (True, False)
+
+
+def test_a_partly_deleted_archive_is_installed_again(work, tmp_path):
+    uploads, stage = files_of(work, mine={"software": "build"})["mine"]["uploads"][:1], tmp_path / "stage"
+    staged(stage, uploads)
+    before = sorted(stage.rglob("*"))
+    with patch("os.rmdir", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
+        remove(stage, check_mode=False)
+    staged(stage, uploads)
+    assert sorted(stage.rglob("*")) == before
 
 
 @pytest.mark.parametrize(
