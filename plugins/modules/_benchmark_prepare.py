@@ -65,13 +65,14 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   earlier: The files in `outputs`, relative to `utility`.
 
+from os.path import normpath
 from pathlib import Path
 
-from ..module_utils.benchmark.run_directory import plan_removal, result_files
+from ..module_utils.benchmark.run_directory import MARK, plan_removal, result_files
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
 from ..module_utils.vms.edits import Edit, apply
-from ..module_utils.vms.files import create_directory, ensure
+from ..module_utils.vms.files import create_directory, set_attributes
 from ..module_utils.vms.installed import remember
 
 
@@ -98,13 +99,16 @@ def main() -> None:
     try:
         for old in previous:
             apply(Edit(old))
-        path.mkdir()  # fails if someone else was faster
+        path.mkdir(0o700)  # fails if someone else was faster
+        # Written in place, because an interruption would leave a temporary file that blocks the next run
+        for name, content in {MARK: "", **given["files"]}.items():
+            (path / name).write_bytes(content.encode())
+            set_attributes(module, path / name, mode="0600", changed=True, **owner)
         create_directory(module, path, mode="0755", **owner)
-        for name, content in given["files"].items():
-            ensure(module, {"path": path / name, "state": "file", "content": content, "mode": "0600", **owner})
         for name in given["directories"]:
-            remember([utility / name])
-            create_directory(module, utility / name, mode="0755", **owner)
+            directory = Path(normpath(utility / name))  # output/.. is another directory if output is a link
+            remember([directory])
+            create_directory(module, directory, mode="0755", **owner)
     except OSError as error:
         module.fail_json(
             msg=f"{error.filename or path} cannot be written ({error.strerror}), expected to prepare a benchmark there:"

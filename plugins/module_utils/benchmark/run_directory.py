@@ -11,21 +11,28 @@ from ..common.advice import abridged
 from ..vms.edits import is_directory
 
 RUN_DIR = "/var/tmp/lambdafs-benchmark"  # noqa: S108 - each run creates it again
-_FILES = (
-    *("benchmark_leader.py", "benchmark_namenodes.py", "plan.json", "paths.txt"),
-    *("outcome.json", "outcome.new", "leader.log", "follower.log"),
-)
+MARK = "created-by-lambdafs.cluster"
+_FILES = ("benchmark_namenodes.py", "plan.json", "paths.txt", "outcome.json", "outcome.new")
+# One of these identifies a run directory, so they are deleted last. 0.10.0 and earlier wrote no mark
+_PROOFS = ("leader.log", "follower.log", "benchmark_leader.py", MARK)
 _SHOWN = 5
+
+
+def _is_file(path: Path) -> bool:
+    return path.is_file() and not path.is_symlink()
 
 
 def run_paths(directory: Path) -> list[Path]:
     """The paths of a run that exist, each before its directory. No link is followed or listed."""
     if not is_directory(directory):
         return []
+    proofs = list(filter(_is_file, (directory / name for name in _PROOFS)))
+    if not proofs and any(directory.iterdir()):
+        return []
     caches = list(filter(is_directory, [directory / "__pycache__"]))
     files = [directory / name for name in _FILES]
     files += [file for cache in caches for file in cache.glob("benchmark_namenodes.*.pyc")]
-    return [*(file for file in files if file.is_file() and not file.is_symlink()), *caches, directory]
+    return [*filter(_is_file, files), *caches, *proofs, directory]
 
 
 def plan_removal(directory: Path) -> tuple[list[Path], str]:
@@ -46,4 +53,4 @@ def plan_removal(directory: Path) -> tuple[list[Path], str]:
 def result_files(directory: Path, outputs: Iterable[str]) -> list[str]:
     """The files below these subdirectories of the utility's, relative to it. The leader's key is a hidden one."""
     found = (file for output in outputs for file in (directory / output).rglob("[!.]*"))
-    return sorted(str(file.relative_to(directory)) for file in found if file.is_file() and not file.is_symlink())
+    return sorted(str(file.relative_to(directory)) for file in found if _is_file(file))

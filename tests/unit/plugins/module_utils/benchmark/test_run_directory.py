@@ -8,7 +8,7 @@ import re
 from getpass import getuser
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.run_directory import RUN_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.run_directory import MARK, RUN_DIR
 from ansible_collections.lambdafs.cluster.plugins.modules import _benchmark_cleanup, _benchmark_prepare
 
 from tests.repository import ROOT
@@ -43,7 +43,7 @@ def test_a_run_starts_without_the_files_of_the_previous_one(prepare, directory, 
         (tmp_path / "output" / name).touch()
     found = prepare(directory, files={"plan.json": "{}"}, directories=["data"], outputs=["output", "data", "none"])
     assert (found["earlier"], (tmp_path / "data").is_dir()) == (["output/a/paths.txt"], True)
-    assert [(file.name, file.stat().st_mode & 0o777) for file in directory.iterdir()] == [("plan.json", 0o600)]
+    assert {file.name: file.stat().st_mode & 0o777 for file in directory.iterdir()} == {"plan.json": 0o600, MARK: 0o600}
 
 
 def test_the_teardown_has_the_path_of_the_role():
@@ -64,6 +64,32 @@ def test_another_file_stays_and_blocks_the_next_run(clean, prepare, directory, n
     monkeypatch.setattr(_benchmark_cleanup.AnsibleModule, "warn", warnings.append)
     assert (clean(directory)["changed"], name in str(warnings)) == (True, True)
     assert [path for path in directory.rglob("*") if path.is_file()] == [directory / name]
+
+
+@pytest.mark.parametrize("name", ["paths.txt", "plan.json"])
+def test_a_directory_of_the_user_keeps_a_file_that_is_named_like_ours(clean, prepare, tmp_path, name):
+    (mine := tmp_path / "run").mkdir()
+    (mine / name).touch()
+    assert (prepare(mine).get("failed"), clean(mine)["changed"], (mine / name).exists()) == (True, False, True)
+
+
+def test_a_follower_that_never_started_is_cleaned_up(clean, prepare, tmp_path):
+    prepare(directory := tmp_path / "run")
+    (directory / "paths.txt").touch()
+    assert (clean(directory)["changed"], directory.exists()) == (True, False)
+
+
+def test_the_files_are_written_without_a_temporary_one_that_could_stay(prepare, tmp_path, monkeypatch):
+    monkeypatch.delattr("tempfile.mkstemp")
+    assert prepare(tmp_path / "run", files={"plan.json": "{}"}).get("changed")
+
+
+def test_the_parent_of_a_linked_output_directory_is_not_changed(prepare, tmp_path):
+    (tmp_path / "disk/results").mkdir(parents=True)
+    (tmp_path / "disk").chmod(0o700)
+    (tmp_path / "output").symlink_to("disk/results")
+    prepare(tmp_path / "run", directories=["output", "output/.."])
+    assert [path.stat().st_mode & 0o777 for path in (tmp_path / "disk", tmp_path)] == [0o700, 0o755]
 
 
 def test_a_link_is_neither_followed_nor_deleted(clean, prepare, directory):
