@@ -65,7 +65,6 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   earlier: The files in `outputs`, relative to `utility`.
 
-from os.path import normpath
 from pathlib import Path
 
 from ..module_utils.benchmark.run_directory import MARK, plan_removal, result_files
@@ -106,7 +105,7 @@ def main() -> None:
             set_attributes(module, path / name, mode="0600", changed=True, **owner)
         create_directory(module, path, mode="0755", **owner)
         for name in given["directories"]:
-            directory = Path(normpath(utility / name))  # output/.. is another directory if output is a link
+            directory = utility / name
             remember([directory])
             create_directory(module, directory, mode="0755", **owner)
     except OSError as error:

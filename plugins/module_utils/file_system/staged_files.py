@@ -72,12 +72,24 @@ def install(
     return missing
 
 
+def _software(stage: Path) -> set[Path]:
+    return {path for path in stage.iterdir() if _OWN_NAME.fullmatch(path.name) and not path.is_symlink()}
+
+
+def staged_paths(stage: Path) -> list[Path]:
+    """The paths that experiments have created, each before its directory. The mark stays beside other entries."""
+    if not _is_ours(stage):
+        return []
+    own = _software(stage)
+    paths = sorted({*own, *(path for top in own for path in top.rglob("*"))}, reverse=True)
+    return [*paths, stage / _MARK, stage] if {*stage.iterdir()} <= {*own, stage / _MARK} else paths
+
+
 def remove(stage: Path, check_mode: bool) -> bool:
     """Delete the variants' software, and the directory unless it has other entries. Return whether anything changes."""
     if not _is_ours(stage):
         return False
-    entries = {*stage.iterdir()} - {stage / _MARK}
-    own = {path for path in entries if _OWN_NAME.fullmatch(path.name) and not path.is_symlink()}
+    entries, own = {*stage.iterdir()} - {stage / _MARK}, _software(stage)
     if not check_mode:
         for path in sorted(own, key=lambda path: path.suffix != _PARTIAL):
             if path.is_dir():

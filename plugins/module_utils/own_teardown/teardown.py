@@ -16,6 +16,7 @@ from ..benchmark.run_directory import RUN_DIR, run_paths
 from ..common.advice import abridged
 from ..common.mounts import mount_rows
 from ..file_system.hadoop_vm import configured_home
+from ..file_system.staged_files import STAGE, staged_paths
 from ..own_hosts.firewall_table import TABLE
 from ..own_hosts.units import FIREWALL_UNIT, UNIT_DIR
 from ..vms.installed import OWNER_FILE, RECORD_FILE, read_installed, real_path, remember_unpacked
@@ -81,6 +82,8 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         for content in (*servers.data, *written):
             remover.clear(content)
         remover.delete_all(run_paths(real_path(host.path(RUN_DIR))))
+        for path in staged_paths(real_path(host.path(STAGE))):
+            remover.delete(path)
         remover.delete_all(servers.sql_directories)
         for content in servers.data:
             remover.open_if_empty(content.directory)

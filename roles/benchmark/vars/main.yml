@@ -33,7 +33,7 @@ __benchmark_config:
   followers: "{{ benchmark_followers | map('extract', hostvars, 'private_ip_address') }}"
   user: "{{ lambdafs_ssh_user }}"
 
-# λFS's random workload writes to the utility's own directory; output/.. is that one even where benchmark_dir is a link.
+# λFS's random workload writes to the utility's own directory.
 # The files have no templates, because that lookup copies all variables, and every run compares them
 __benchmark_setup:
   - path: "{{ benchmark_dir }}/output"
@@ -43,7 +43,7 @@ __benchmark_setup:
       <<: &owner
         owner: "{{ lambdafs_ssh_user }}"
         group: "{{ __lambdafs_ssh_group }}"
-  - {path: "{{ benchmark_dir }}/output/..", <<: *directory}
+  - {path: "{{ benchmark_dir }}", <<: *directory}
   - {path: "{{ benchmark_dir }}/random_workload_data", <<: *directory}
   - {path: "{{ benchmark_dir }}/latencies", <<: *directory}
   - path: "{{ benchmark_dir }}/config.yaml"
@@ -102,7 +102,7 @@ __benchmark_run_files:
     plan.json: "{{ __benchmark_plan | to_nice_json }}\n"
   follower: {}
 # Below benchmark_dir: the directories to create, which configure.yml does for the leader, and those to fetch
-__benchmark_directories: {leader: [], follower: [output, random_workload_follower_data, output/..]}
+__benchmark_directories: {leader: [], follower: [output, random_workload_follower_data, .]}
 __benchmark_outputs: {leader: [output, random_workload_data], follower: []}
 __benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
 # The results that an AWX job keeps on the driver, and their path there, which mirrors the state directory

@@ -14,11 +14,11 @@
 
 - name: Restore the namespace for the next system
   block:
+    - name: Delete the variants' software
+      ansible.builtin.include_tasks: unstage.yml
+      when: __experiment_platform == 'lambdafs' and __experiment_uploads | length > 0
     - name: Delete the experiment's directory
       ansible.builtin.import_tasks: workspace.yml
       vars:
         __experiment_workspace_state: absent
-    - name: Delete the variants' software
-      ansible.builtin.include_tasks: unstage.yml
-      when: __experiment_platform == 'lambdafs' and __experiment_uploads | length > 0
   rescue: *save_error

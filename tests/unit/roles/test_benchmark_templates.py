@@ -102,8 +102,8 @@ def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], optio
 def test_leader_and_followers_may_write_where_they_run() -> None:
     found = templar("lambdafs")
     owners = {entry["path"]: entry["owner"] for entry in found.template(trust_as_template("{{ __benchmark_setup }}"))}
-    assert owners["/opt/lambdafs-benchmark/output/.."] == "ubuntu"
-    assert "output/.." in role_variables()["__benchmark_directories"]["follower"]
+    assert owners["/opt/lambdafs-benchmark"] == "ubuntu"
+    assert "." in role_variables()["__benchmark_directories"]["follower"]
 
 
 @pytest.mark.parametrize(

@@ -88,7 +88,7 @@ def test_the_parent_of_a_linked_output_directory_is_not_changed(prepare, tmp_pat
     (tmp_path / "disk/results").mkdir(parents=True)
     (tmp_path / "disk").chmod(0o700)
     (tmp_path / "output").symlink_to("disk/results")
-    prepare(tmp_path / "run", directories=["output", "output/.."])
+    prepare(tmp_path / "run", directories=["output", "."])
     assert [path.stat().st_mode & 0o777 for path in (tmp_path / "disk", tmp_path)] == [0o700, 0o755]
 
 

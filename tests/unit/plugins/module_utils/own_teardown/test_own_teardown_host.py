@@ -563,6 +563,16 @@ def test_a_file_beside_those_of_an_interrupted_benchmark_stays(machine):
     assert [path.name for path in machine.root.glob("var/tmp/*/*")] == ["leader.log.1"]
 
 
+@pytest.mark.parametrize("others", [[], ["notes.txt"]])
+def test_the_variants_of_an_interrupted_experiment_are_deleted_and_other_files_stay(machine, others):
+    mark, checksum = "created-by-lambdafs.cluster", "0f" * 32
+    machine.mark()
+    machine.create(*(f"var/tmp/lambdafs-variants/{name}" for name in (mark, f"{checksum}/bin/hdfs", *others)))
+    machine.tear_down()
+    left = {path.name for path in machine.root.glob("var/tmp/**/*")}
+    assert left == ({"lambdafs-variants", mark, *others} if others else set())
+
+
 @pytest.mark.parametrize("names", [["server-key.pem"], ["server-key.pem", "server-cert.pem"], ["private_key.pem"]])
 def test_the_users_key_in_place_of_a_generated_one_stays(machine, names):
     machine.deploy()
