@@ -181,3 +181,15 @@ def test_a_driver_that_was_unreachable_skips_the_rest_of_its_series_and_joins_th
     given = {"_experiment_system": "lambdafs", "__systems_left": ["lambdafs"], "lambdafs_ssh_timeout": 0}
     code, output = play(playbook, inventory, "-e", json.dumps(given))
     assert (code, "unreachable=1" in output, "ended: False" in output) == (0, True, True), output
+
+
+@pytest.mark.parametrize(("system", "group"), [("lambdafs", "driver_lambdafs"), ("hopsfs", "namenode_hopsfs")])
+def test_a_playbook_continues_if_it_cannot_reach_a_host_to_turn_a_cache_off(tmp_path, system, group):
+    include = {"ansible.builtin.include_role": {"name": "lambdafs.cluster.experiment", "tasks_from": "cache_off.yml"}}
+    tasks = [include, {"ansible.builtin.debug": {"msg": "the next step"}}]
+    playbook = tmp_path / "play.yml"
+    playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]), "utf-8")
+    inventory = write_inventory(tmp_path, {group: ["lost"]}, unreachable=["lost"])
+    code, output = play(playbook, inventory, "-e", f"_experiment_cached_system={system}")
+    assert code == 0, output
+    assert re.search(r"cache on: .*lost cannot be reached.*the next step", output), output
