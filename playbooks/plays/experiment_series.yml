@@ -1,6 +1,6 @@
 ---
 # One attempt to measure the remaining runs of _experiment_system. It does nothing unless the system is in __systems_left
-- name: Scale the clients of the system
+- name: Begin the series of the system
   <<: &on_control_node
     hosts: localhost
     connection: local

@@ -24,21 +24,22 @@
         tasks_from: unfinished.yml
 
     - name: Turn off the metadata caches of an interrupted experiment
-      when: _state_unfinished.caches_to_turn_off | length > 0
-      block:
-        - name: Restart the NameNodes with the deployment's settings
-          ansible.builtin.include_role:
-            name: lambdafs.cluster.experiment
-            tasks_from: cache_off.yml
-          loop: "{{ _state_unfinished.caches_to_turn_off }}"
-          loop_control:
-            loop_var: _experiment_cached_system
-        - name: Compare what is still unfinished with this run
-          ansible.builtin.include_role:
-            name: lambdafs.cluster.state
-            tasks_from: unfinished.yml
-          vars:
-            _state_has_restarted: true
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: cache_off.yml
+      loop: "{{ _state_unfinished.caches_to_turn_off | default([]) }}"
+      loop_control:
+        loop_var: _experiment_cached_system
+      when: &turns_off _state_unfinished.caches_to_turn_off | length > 0
+
+    # Not in a block, whose condition would skip the refusal once the role has updated _state_unfinished
+    - name: Compare what is still unfinished with this run
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.state
+        tasks_from: unfinished.yml
+      vars:
+        _state_has_restarted: true
+      when: *turns_off
 
     - name: Apply the deadline unless this run already has, or only reports
       ansible.builtin.include_role:

@@ -19,15 +19,13 @@
 
 # After an interruption or an earlier series, the inventory may lack VMs that are starting, or have lost ones
 - name: Add the VMs of the series, or none of them
-  vars:
-    __experiment_size: "{{ __experiment_part.sizes[0] }}"
-    __experiment_first_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
-  when: __experiment_first_sizes != __experiment_groups or _experiment_interrupted or __experiment_has_begun is defined
   block:
     - name: Scale the groups for the largest point
       ansible.builtin.include_tasks: scale.yml
       vars:
-        __experiment_sizes: "{{ __experiment_first_sizes }}"
+        __experiment_size: "{{ __experiment_part.sizes[0] }}"
+        __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+      when: __experiment_sizes != __experiment_groups or _experiment_interrupted or __experiment_has_begun is defined
   rescue:
     - name: Save why the VMs cannot be added
       ansible.builtin.set_fact:

@@ -5,17 +5,17 @@
     __experiment_sizes: "{{ __experiment_groups }}"
 
 # Their caches are on, and still hold the deleted directory
-- name: Restore λFS's NameNodes
-  when: lambdafs_eks | bool and (_experiment_interrupted or 'lambdafs' in _experiment_wanted)
-  block:
-    - name: Restore the settings of OpenWhisk and restart λFS's NameNodes
-      ansible.builtin.include_tasks: restore_openwhisk.yml
-      vars:
-        __lambdafs_measures_cache: false # abort.yml runs inside the series
-    - name: Record that λFS's cache is off
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.state
-        tasks_from: operation.yml
-      vars:
-        _state_finished:
-          experiment: [lambdafs_cache]
+- name: Restore the settings of OpenWhisk and restart λFS's NameNodes
+  ansible.builtin.include_tasks: restore_openwhisk.yml
+  vars:
+    __lambdafs_measures_cache: false # abort.yml runs inside the series
+  when: &has_cached lambdafs_eks | bool and (_experiment_interrupted or 'lambdafs' in _experiment_wanted)
+
+- name: Record that λFS's cache is off
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+  vars:
+    _state_finished:
+      experiment: [lambdafs_cache]
+  when: *has_cached
