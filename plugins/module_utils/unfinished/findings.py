@@ -198,7 +198,7 @@ def _experiment(evidence: Evidence) -> Finding | None:
     if added := _added_vms(evidence.instances, record.note.get("groups", "")):
         detail += f"; it has added {added} billed VM{'' if added == 1 else 's'}"
     variables = {"experiment_file": record.note.get("experiment_file", HIDDEN)}
-    purpose = "resume it, or to abandon it with --tags abandon"
+    purpose = "resume it (add --tags abandon to abandon it)"
     return Finding(stage, "experiment", variables, purpose=purpose, detail=detail)
 
 
