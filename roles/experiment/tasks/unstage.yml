@@ -7,3 +7,4 @@
   delegate_to: "{{ item }}"
   become: true
   ignore_unreachable: true # a client may be terminating
+  any_errors_fatal: false
