@@ -2,7 +2,8 @@
 inputs:
   _eks_openwhisk_mixed_load: whether reading and write-only deployments can be busy at once; true by default
   _eks_openwhisk_temporary: >-
-    for replace_namenodes.yml, a `jar` on eks_openwhisk_client with its `checksum`, and further `jvm_options`. They are not recorded
+    for replace_namenodes.yml, a `jar` on eks_openwhisk_client with its `checksum`, and further `jvm_options`.
+    They are not recorded
   _eks_openwhisk_used_deployments: the number of NameNode deployments that share the capacity; all by default
   _eks_openwhisk_write_only_deployments: how many of them take the writes; lambdafs_write_only_deployments by default
 results:

@@ -60,6 +60,11 @@
     tasks_from: find.yml
   when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
 
+# The driver's facts have a value of the axis, which OpenWhisk may reject until its release is upgraded for that point
+- name: Start λFS's series with the deployment's own release and empty caches
+  ansible.builtin.include_tasks: restore_openwhisk.yml
+  when: _experiment_system == 'lambdafs' and lambdafs_eks | bool and __experiment_changes_release
+
 - name: Record that a series has begun
   ansible.builtin.set_fact:
     __experiment_has_begun: true
@@ -69,4 +74,4 @@
     content: "{{ __experiment.definition.name }}\n"
     dest: "{{ __experiment_release_marker }}"
     mode: "0644"
-  when: __experiment_part.sizes[0].changes_release | default(false)
+  when: __experiment_changes_release

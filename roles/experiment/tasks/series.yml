@@ -22,7 +22,7 @@
       connection: local
       delegate_to: localhost
       become: false
-  when: __experiment_platform == 'lambdafs' and lambdafs_eks | bool
+  when: __experiment_platform == 'lambdafs' and lambdafs_eks | bool and not __experiment_changes_release # see grow.yml
 
 - name: Copy the variants' software to the driver and the clients
   ansible.builtin.include_tasks: stage.yml

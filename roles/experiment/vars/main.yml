@@ -127,6 +127,7 @@ __experiment_remaining_hosts: >-
      if __lambdafs_on_aws else __experiment_members }}
 
 # On a driver; the plan is a fact of the control node, which plans again before a series continues
+__experiment_changes_release: "{{ __experiment_part.sizes[0].changes_release | default(false) }}"
 __experiment_part: >-
   {{ (hostvars['localhost'].__experiment_replanned | default(hostvars['localhost'].__experiment)).plan
      .systems[_experiment_system] }}
