@@ -21,8 +21,9 @@ from ..file_system.staged_files import STAGE
 from ..settings.paths import local_path
 from ..software.bundle import CHECKSUMS, BundleError, file_names, read_bundle
 from ..software.tags import Files
+from .axis import Definition
 from .file import PLATFORMS, ExperimentError, setting_defaults
-from .variants import JAR, JVM_OPTIONS, SOFTWARE, VARIANTS, Definition, Variant
+from .variants import JAR, JVM_OPTIONS, SOFTWARE, VARIANTS, Variant
 
 _MAIN_CLASS = "org.apache.hadoop.hdfs.serverless.OpenWhiskHandler"
 
@@ -33,7 +34,8 @@ def located(definition: Definition, file: Path) -> dict[str, Variant]:
     Raises:
         ExperimentError: a jar or a bundle does not exist.
     """
-    variants, problems = {}, []
+    variants: dict[str, Variant] = {}
+    problems = []
     for name, variant in definition.get(VARIANTS, {}).items():
         paths = {key: _absolute(variant[key], file.parent) for key in (JAR, SOFTWARE) if key in variant}
         variants[name] = {**variant, **{key: str(path) for key, path in paths.items()}}

@@ -22,7 +22,7 @@ VARIANTS = "variants"
 # The key of a definition with the ID of each series' build, by system and by the name of its variant
 VARIANT_BUILDS = "variant_builds"
 JAR, SOFTWARE, PROPERTIES, JVM_OPTIONS, SETTINGS = "jar", "software", "properties", "jvm_options", "settings"
-_TYPES: Mapping[str, tuple[type, str]] = {
+_TYPES: Mapping[str, tuple[type[Any], str]] = {
     JAR: (str, "the path of a NameNode jar"),
     SOFTWARE: (str, "the path of a bundle"),
     PROPERTIES: (dict, "Hadoop's properties by their names"),
