@@ -14,6 +14,7 @@ for setting in kernel/panic=10 kernel/panic_on_oops=1 kernel/keys/root_maxkeys=1
   echo "${setting#*=}" >"$file"
   mount --bind "$file" "/proc/sys/${setting%=*}"
 done
+mount -t tmpfs -o mode=755 tmpfs /run
 mount --make-rshared /
 
 # With cgroup v2, a group that has processes cannot delegate its controllers
