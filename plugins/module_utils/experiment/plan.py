@@ -152,7 +152,7 @@ def all_measurements(definition: Definition) -> Iterator[Run]:
     """Every run of `measurements`, with `axis`, `axis_value`, and the `baseline_settings` of its point."""
     name, _values = axis_of(definition)
     for system in definition["systems"]:
-        baseline = next(iter(series_of(definition, system).values()))
+        baseline, *_others = series_of(definition, system).values()
         for clients, value, own in sizes_of(definition, system):
             settings = with_settings(own, baseline)["operations"]
             point = {"axis": name, "axis_value": reported_value(value)}
