@@ -49,7 +49,8 @@ def test_stop_leaves_ndb_running_when_a_data_node_with_an_instance_store_is_unre
     playbook = plays_of(tmp_path, "stop", "Check where those data nodes store their data", "Stop the VMs and EKS nodes")
     inventory = write_inventory(tmp_path, _GROUPS, unreachable=["data1"])
     given = {"lambdafs_index": 0, "__stop_unsure": [{"name": name, "id": f"i-{name}"} for name in ("data0", "data1")]}
-    arguments = ("--tags", "ndb", "-e", json.dumps(given))
+    # A data node without packages queries the manager for the cluster's version
+    arguments = ("--tags", "ndb", "-e", json.dumps(given), "-e", "private_ip_address=127.0.0.1")
     code, output = play(playbook, inventory, *arguments, PATH=no_units(tmp_path), AWS_MAX_ATTEMPTS="1", **_EVERY_TASK)
     assert code != 0
     assert "Refusing to stop NDB: the check 'data survives a stop' did not pass on data1 in" in output, output
