@@ -215,6 +215,16 @@ def test_each_release_has_the_numbers_that_0_9_0_drew_also_after_its_raw_files_a
 
 
 @pytest.mark.slow
+def test_the_comparison_of_the_manual_has_the_ratios_that_it_shows(tmp_path):
+    manual = (ROOT / "docs/comparison.md").read_text(encoding="utf-8")
+    ((command, shown),) = re.findall(r"(python scripts/draw.py .*)\n```[^`]*`ratios.txt`.*\n\n```text\n([^`]*)", manual)
+    done = shell(command, ROOT, tmp_path)
+    assert done.returncode == 0, done.stderr
+    drawn = (tmp_path / "cache/ratios.txt").read_text(encoding="utf-8")
+    assert [line for line in shown.splitlines() if line not in drawn] == []
+
+
+@pytest.mark.slow
 def test_the_results_of_all_releases_share_the_figures(tmp_path):
     for release in RELEASES:
         unpack(release, tmp_path / release.stem)
