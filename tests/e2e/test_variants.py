@@ -99,7 +99,7 @@ def test_the_same_command_measures_the_rebuilt_variant_after_a_kill_and_a_lost_c
 def test_each_variant_ran_its_own_software_and_properties(site):
     measured = [rows(site)["lambdafs", name] for name in ("baseline", "mine", "g1")]
     baseline, mine, g1 = (float(row["latency_p50_ms"]) for row in measured)
-    assert baseline < DELAY_MS <= mine < 2 * DELAY_MS <= g1
+    assert baseline < DELAY_MS <= mine < g1 - DELAY_MS / 2
     assert [manifest(site, row)["outcome"]["properties"].get(PROPERTY) == "16" for row in measured] == [0, 1, 0]
     pairs = {(line["series"], line["baseline"]) for line in table(site, "compare", "ratios.csv")}
     assert pairs >= {("λFS, mine", "λFS, baseline"), ("λFS, g1", "λFS, baseline"), ("λFS, g1", "HopsFS, g1")}

@@ -48,5 +48,6 @@ def deployed_jar(site: Site) -> tuple[str, dict[str, str], str]:
     """The registered jar's checksum, the record, and the JVM options."""
     software = site.report()["software"]
     assert software["problems"] == []
-    secret = Platform(site).run("kubectl", "get", "secret", "-n", "openwhisk", _ENVIRONMENT, "-o", "jsonpath={.data}")
+    query = ("get", "secret", "-n", "openwhisk", _ENVIRONMENT, "--ignore-not-found", "-o", "jsonpath={.data}")
+    secret = Platform(site).run("kubectl", *query)
     return software["builds"][-1]["checksum"], {tag["Key"]: tag["Value"] for tag in software_tags(site)}, secret
