@@ -12,11 +12,13 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
+    # vms.yml rejects own machines with a problem. They may be another deployment's, so their state means nothing here
     - name: End the play if there is nothing to check
       ansible.builtin.meta: end_play
       when: >-
         __lambdafs_scope is not defined
         or _state_checkpoint | default('') == 'second' and not _state_unfinished.needs_second_check | default(false)
+        or __lambdafs_scope.playbook == 'site' and _own_hosts_plan.problems | default([]) | length > 0
 
     - name: Compare the unfinished operations with this run
       ansible.builtin.include_role:
