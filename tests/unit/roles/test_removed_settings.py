@@ -179,7 +179,10 @@ def test_every_list_and_dictionary_has_a_value_or_a_reason():
     assert sorted([*VALUES, *" ".join(EXEMPT.values()).split()]) == sorted(settings - remembered_or_rejected)
 
 
-@pytest.mark.parametrize("name", VALUES)
+@pytest.mark.parametrize(
+    "name",  # only root can write the file with ZooKeeper's password
+    [pytest.param(name, marks=pytest.mark.system if name.startswith("zookeeper") else ()) for name in VALUES],
+)
 def test_set_and_removed_equals_never_set(name, tmp_path, capsys):
     host, (deploy, value) = Host(tmp_path, capsys), VALUES[name]
     host.reinstall()
