@@ -30,6 +30,7 @@ from ..module_utils.experiment.file import (
     setting_defaults,
 )
 from ..module_utils.experiment.matching import check_throughputs
+from ..module_utils.experiment.metric_columns import check_metric_columns
 from ..module_utils.experiment.notices import moved_notices, stored_notices
 from ..module_utils.experiment.plan import estimate, paths_of, plan_of
 from ..module_utils.experiment.property_names import check_names, wanted_names
@@ -85,6 +86,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             with file.open("rb") as stream:
                 content = stream.read(MAX_BYTES + 1)
             definition = read_experiment(content, str(file))
+            check_metric_columns(definition, str(file))
             definition |= {key: given[key] for key in ("deployment", "write_only_deployments")}
             directory = Path(given["folder"]) / definition["name"]
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}

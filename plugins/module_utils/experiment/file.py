@@ -37,6 +37,7 @@ from .axis import (
     points_of,
     reported_value,
 )
+from .metrics import METRICS, metric_problems
 from .properties import is_property, property_problem
 from .typed_values import load_as_typed
 from .variants import PROPERTIES, VARIANTS, variant_form_problems, variant_problems, variants_of, with_settings
@@ -73,6 +74,7 @@ KEYS = (
     *NUMBERS,
     "settings",
     "prepare",
+    METRICS,
     "paper_figure",
     SCALE_OUT,
 )
@@ -170,6 +172,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         **{key: given.get(key, default) for key, (default, _least) in NUMBERS.items()},
         "operations": {name: settings_of(name, {**common, **(own or {})}) for name, own in operations.items()},
         "prepare": {key: setting_defaults()[key] for key in PREPARE} | dict(given.get("prepare") or {}),
+        **({METRICS: dict(given[METRICS])} if given.get(METRICS) else {}),
         **({"paper_figure": given["paper_figure"]} if "paper_figure" in given else {}),
         **({SCALE_OUT: True} if given.get(SCALE_OUT) else {}),
     }
@@ -284,6 +287,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
             for name, variant in variants_of(given[VARIANTS]).items()
             for problem in _mapping_problems(f"{VARIANTS}.{name}.settings", variant.get("settings", {}))
         )
+    if given.get(METRICS) is not None:
+        yield from metric_problems(given[METRICS])
     if "paper_figure" in given and not (is_number(figure := given["paper_figure"], 0) and figure in _PAPER_FIGURES):
         yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
     if not isinstance(scale_out := given.get(SCALE_OUT, False), bool):

@@ -30,6 +30,7 @@ from .directory import (
 )
 from .earlier_formats import upgraded_manifest, upgraded_outcome
 from .file import ExperimentError
+from .metrics import METRICS
 from .summary import SUMMARY, Summary
 from .testbeds import testbed_of
 
@@ -64,12 +65,14 @@ class Result:
         manifest: of its manifest, the keys that are `NEEDED`.
         summary: what its logs and samples show.
         testbed: the machines that it ran on, see `testbed_of`.
+        expressions: the regular expression of each metric of its experiment.
     """
 
     folder: Path
     manifest: Mapping[str, Any]
     summary: Summary = field(compare=False)
     testbed: Mapping[str, str]
+    expressions: Mapping[str, str]
 
     @property
     def key(self) -> str:
@@ -85,6 +88,16 @@ class Result:
     def trials(self) -> list[Trial]:
         """The measured trials. Without its log and its summary, a run has at most the throughputs in its manifest."""
         return self.summary.trials() or [Trial(float(number)) for number in self.outcome.get("throughput") or []]
+
+    @property
+    def metrics(self) -> Mapping[str, float | None]:
+        """The value of each metric of its experiment; None if it is unknown."""
+        return dict.fromkeys(self.expressions)
+
+    @property
+    def metric_gaps(self) -> Mapping[str, str]:
+        """The reason for each metric without a value."""
+        return dict.fromkeys(self.expressions, "the NameNodes' logs were not read")
 
     @property
     def warmup_trials(self) -> int:
@@ -127,13 +140,14 @@ def read_results(folder: Path) -> list[Result]:
     """
     definition = read_definition(folder) if (folder / DEFINITION).exists() or is_kept_report(folder) else {}
     directory = experiment_directory(folder)
+    expressions = definition.get(METRICS, {})
     found, problems, unfinished = [], [], []
     for run in sorted(path for path in (directory / RUNS).glob("*") if path.is_dir()):
         try:
             if manifest := _read_manifest(run / MANIFEST):
                 upgraded = upgraded_manifest(manifest, definition)
                 needed = {key: upgraded[key] for key in NEEDED if key in upgraded}
-                found.append(Result(run, needed, Summary(run, needed), testbed_of(manifest)))
+                found.append(Result(run, needed, Summary(run, needed), testbed_of(manifest), expressions))
             else:
                 unfinished.append(run)
         except ExperimentError as error:
