@@ -11,8 +11,10 @@ from typing import Any
 from ..common.tiers import ALL
 from .latency import corrected_latencies
 
+# It covers the default of Hadoop's hadoop.security.sensitive-config-keys
 SECRET = re.compile(
-    r"(?i)password|passphrase|secret|token|credential|private_key$|access_key|(?:^|[._])auth(?:_system|_guest)?$"
+    r"(?i)passw(?:or)?d|passphrase|secret|token|credential|access_key|(?:^|[._])auth(?:_system|_guest)?$"
+    r"|(?:^|[._]|store|key)(?:pass|pwd)$|(?:access|api|encryption|private)[._-]?key$|account\.key\b|superdigest"
 )
 _GROUPS = {tier.component: tier.group for tier in ALL} | {"OpenWhiskInvokerNode": "invoker"}
 

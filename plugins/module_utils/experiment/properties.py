@@ -48,7 +48,7 @@ def is_property(name: object) -> bool:
 
 def property_problem(name: str, place: str = "axis") -> str:
     """Why an experiment cannot set a property at this place of its file, or empty."""
-    if SECRET.search(name) or "passwd" in name.lower():
+    if SECRET.search(name):
         found, advice = "whose name marks it as a secret", "the results publish its values"
     elif name in _REPLACEMENTS:
         found, advice = "on which other parts of the deployment depend", f"use {_REPLACEMENTS[name]}"
