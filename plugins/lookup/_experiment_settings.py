@@ -26,7 +26,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: YAML with the sizes and the tuning that the user has set, or that the deployment remembers.
+  description: YAML with the sizes that the user has set or the deployment remembers, and the tuning in effect.
   type: list
   elements: str
 """
@@ -37,7 +37,8 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ..module_utils.common.secret_parts import Secret
-from ..module_utils.experiment.shared_settings import settings_file, shared_names
+from ..module_utils.experiment.shared_settings import settings_file, shared_names, with_tuning
+from ..module_utils.experiment.tuning import TUNING
 from ..module_utils.settings.upstream import SETTINGS
 from ..plugin_utils.misplaced_settings import encrypted_names
 from ..plugin_utils.operator_settings import OperatorSettings
@@ -57,12 +58,17 @@ class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no type
         operator = OperatorSettings(variables, self._templar, (), hidden)
         # Unlike operator.names, these include the sizes that the deployment remembers
         given = variables["hostvars"].raw_get(variables["inventory_hostname"])
-        settings = {}
-        for name in shared_names(specs, plain(options["definition"])):
+        of_hosts = {name for host in variables["groups"]["all"] for name in variables["hostvars"].raw_get(host)}
+        definition = plain(options["definition"])
+        names, settings = shared_names(specs, definition), {}
+        for name in names:
             upstream = [old for old, new in SETTINGS.items() if new == name and old in given]
             if name in given or upstream:
                 try:
                     settings[name] = operator.portable(name if name in variables else upstream[0])
                 except AnsibleError:  # its template needs the variables of a VM
                     settings[name] = Secret(None)
-        return [settings_file(settings, for_sharing(self._templar, self._loader))]
+            elif name in of_hosts and name in definition["deployment"][TUNING]:  # its default is not in effect
+                settings[name] = Secret(None)
+        shared = {name: value for name, value in with_tuning(settings, definition).items() if name in names}
+        return [settings_file(shared, for_sharing(self._templar, self._loader))]

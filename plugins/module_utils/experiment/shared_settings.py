@@ -8,7 +8,7 @@ A setting is in it only if it matches a rule here, so a new name, address or pat
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -16,10 +16,10 @@ with suppress(ImportError):  # ansible-core requires it, but ansible-test import
     import yaml
 
 from ..benchmark.config import LAMBDAFS
-from ..benchmark.manifest import SECRET
 from ..common.redaction import Redactor
-from ..common.secret_parts import Secret
-from .axis import Definition, changes_of, points_of
+from .axis import CONCURRENCY, LIMIT, Definition, changes_of, points_of
+from .harmless import harmless_part
+from .tuning import TUNING
 
 _OF_THE_DEPLOYMENT = re.compile(
     r"(lambdafs|driver_vm|eks_openwhisk|file_system|hopsfs_namenode|ndb|zookeeper)_"
@@ -37,14 +37,7 @@ _TUNING = re.compile(
     r"|_(properties|options|values|extra_settings|extra_parameters|limits|limits_m[bs]|sizes_mib)$"
     r"|_namenode_(kind|main)$"
 )
-# Among those: what names a place or a person, by its key or by its form
-_PRIVATE_KEY = re.compile(
-    r"(host(name)?s?|address(es)?|endpoint|domain|registry|image(name)?|annotations|bucket|user(name)?)$", re.IGNORECASE
-)
-_PRIVATE_TEXT = re.compile(
-    r"^[/~]|/(home|Users|root)/|://|@|arn:|amazonaws\.com|\b\d{12}\b|\b\d{1,3}(\.\d{1,3}){3}\b"
-    r"|\b(ami|sg|subnet|vpc)-[0-9a-f]{8}"
-)
+OMISSION = "# Omitted, because it is not known to be harmless: "
 _HEADER = "# The sizes and the tuning of the deployment that this experiment last ran on. Each run rewrites this file\n"
 
 
@@ -63,29 +56,16 @@ def shared_names(options: Mapping[str, Mapping[str, Any]], definition: Definitio
     } - {*changes_of(definition, LAMBDAFS, value)["variables"]}
 
 
+def with_tuning(given: Mapping[str, Any], definition: Definition) -> dict[str, Any]:
+    """Add the tuning in effect to the settings that the user has set, so that a later default changes no repeat."""
+    tuning = definition["deployment"][TUNING]
+    # The definition describes a limit of 0, which shares the room of the invoker nodes
+    limit = 0 if str(tuning[LIMIT]).startswith("a share") else tuning[LIMIT]
+    return {**tuning, LIMIT: limit, **given, CONCURRENCY: tuning[CONCURRENCY]}
+
+
 def settings_file(settings: Mapping[str, Any], redactor: Redactor) -> str:
-    """The text of the file. A comment names each part that it omits as a Secret, as private, or for the redactor."""
-    omitted: list[str] = []
-    public = _public(dict(sorted(settings.items())), (), omitted, redactor)
-    notes = "".join(f"# Omitted as secret or private: {' '.join(place.split())}\n" for place in dict.fromkeys(omitted))
-    return f"{_HEADER}{notes}{yaml.safe_dump(public, sort_keys=False, allow_unicode=True)}"
-
-
-def _public(value: Any, place: Sequence[str], omitted: list[str], redactor: Redactor) -> Any:
-    if isinstance(value, Mapping):
-        kept = {key: item for key, item in value.items() if not _is_private(str(key), item, redactor)}
-        omitted += (".".join([*place, str(key)]) for key in value if key not in kept)
-        return {key: _public(item, [*place, str(key)], omitted, redactor) for key, item in kept.items()}
-    if isinstance(value, list):
-        items = [item for item in value if not _is_private("", item, redactor)]
-        omitted += [f"items of {'.'.join(place)}"] * (len(items) < len(value))
-        return [_public(item, place, omitted, redactor) for item in items]
-    return value
-
-
-def _is_private(key: str, value: Any, redactor: Redactor) -> bool:
-    if isinstance(value, Secret) or SECRET.search(key):
-        return True
-    if isinstance(value, str) and (_PRIVATE_TEXT.search(value) or redactor.values(value) != value):
-        return True
-    return isinstance(value, str | list | Mapping) and _PRIVATE_KEY.search(key) is not None
+    """The text of the file. It lacks each Secret, what the redactor finds, and whatever is not known to be harmless."""
+    kept = harmless_part(redactor.values(dict(sorted(settings.items()))))
+    notes = "".join(f"{OMISSION}{name}\n" for name in kept.omitted)
+    return f"{_HEADER}{notes}{yaml.safe_dump(kept.value, sort_keys=False, allow_unicode=True)}"

@@ -10,6 +10,7 @@ import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import plan_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tuning import UNLABELED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
 
 from tests.unit.static_hosts import play, write_inventory
@@ -50,12 +51,14 @@ lambdafs_software: /private/bundle
 lambdafs_ndb_password: private-password
 lambdafs_operator_cidrs: [192.0.2.1/32]
 lambdafs_eks_admins: ["arn:aws:iam::123456789012:user/private"]
-benchmark_java_options: [-Xss2m, -Dtoken=private, -javaagent:/Users/private/agent.jar]
+benchmark_java_options:
+  [-Xss2m, -XX:MaxDirectMemorySize=107374182400, -Dtoken=private, -javaagent:/Users/private/agent.jar]
 eks_openwhisk_values: {whisk: {ingress: {apiHostName: private.example.org}}, nginx: {workerProcesses: 2}}
 file_system_namenode_properties:
   hdfs_site: {serverless.mine: lru, serverless.openwhisk.auth: private, my.role: "arn:aws:iam::123456789012:root"}
   core_site:
-    my.text: "{{ vaulted }}"
+    my.size: "{{ vaulted }}"
+    ssl.keystore.pass: 271828
 """
 
 
@@ -102,11 +105,14 @@ def test_the_results_repeat_the_experiment_and_reveal_nothing_private(tmp_path):
     (author / "password").write_text("vault", encoding="ascii")
     encrypted = VaultLib().encrypt("private", VaultSecret(b"vault")).decode()
     (author / "group_vars" / "all.yml").write_text(f"{SETTINGS}vaulted: !vault {json.dumps(encrypted)}\n", "utf-8")
+    (author / "group_vars" / "driver_lambdafs.yml").write_text("hopsfs_namenode_heap_mb: 512", encoding="ascii")
     (author / "mine.yml").write_text(EXPERIMENT, encoding="utf-8")
     first = planned(author, "-e", f"experiment_file={author}/mine.yml", f"--vault-password-file={author}/password")
     text = (first / "repeat" / "settings.yml").read_text(encoding="utf-8")
-    assert yaml.safe_load(text) == {
-        "benchmark_java_options": ["-Xss2m"],
+    defaults = {name: value for own in UNLABELED.values() for name, value in own.items()}
+    del defaults["eks_openwhisk_namenode_limit"], defaults["scale_out"], defaults["hopsfs_namenode_heap_mb"]
+    assert yaml.safe_load(text) == defaults | {
+        "benchmark_java_options": ["-Xss2m", "-XX:MaxDirectMemorySize=107374182400"],
         "eks_openwhisk_values": {"whisk": {"ingress": {}}, "nginx": {"workerProcesses": 2}},
         "file_system_namenode_properties": {"hdfs_site": {"serverless.mine": "lru"}, "core_site": {}},
         "lambdafs_ndb_datanode_count": 6,
@@ -114,10 +120,12 @@ def test_the_results_repeat_the_experiment_and_reveal_nothing_private(tmp_path):
         "lambdafs_size": "trial",
         "zookeeper_heap_mb": 300,
     }
-    assert "private: file_system_namenode_properties.core_site.my.text\n" in text
+    for name in ("file_system_namenode_properties.core_site.my.size", "-javaagent in", "hopsfs_namenode_heap_mb"):
+        assert f"harmless: {name}" in text
     repeat = first / "repeat"
     second = planned(colleague, "-e", f"@{repeat}/settings.yml", "-e", f"experiment_file={repeat}/experiment.yml")
     before, after = (json.loads((one / "experiment.json").read_text(encoding="utf-8")) for one in (first, second))
-    before["deployment"]["tuning"] |= {"benchmark_java_options": ["-Xss2m"], "eks_openwhisk_namenode_limit": None}
+    before["deployment"]["tuning"] |= {"eks_openwhisk_namenode_limit": None}
+    del before["deployment"]["tuning"]["benchmark_java_options"][2:]
     after["deployment"]["tuning"]["eks_openwhisk_namenode_limit"] = None  # the axis replaces it
     assert after == before

@@ -9,11 +9,16 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.common.secret_parts import Secret
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.axis import CONCURRENCY, LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.harmless import (
     Harmless,
     Placeholders,
     harmless_part,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.shared_settings import with_tuning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tuning import deployment_tuning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.settings import aws_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import ROLES, read_role_options
 
 ROOT = Path(__file__).parents[5]
 DIGEST = f"sha256:{'ab' * 32}"
@@ -96,3 +101,10 @@ def test_equal_values_get_the_same_placeholder():
         "labels": {"tuning": {"benchmark_java_options": '["omitted-3", "-Xmx1g"]'}},
     }
     assert harmless_part({"jvm_options": options}, placeholders).value == {"jvm_options": ["omitted-3", "-Xmx1g"]}
+
+
+def test_the_tuning_in_effect_is_valid_on_own_machines_too():
+    tuning = deployment_tuning({}, {"room": 3, "concurrency": 4})
+    settings = with_tuning({CONCURRENCY: 0, "hopsfs_namenode_heap_mb": 512}, {"deployment": {"tuning": tuning}})
+    assert harmless_part(settings).value == tuning | {CONCURRENCY: 4, LIMIT: 0, "hopsfs_namenode_heap_mb": 512}
+    assert aws_settings(read_role_options(ROLES)).isdisjoint(settings)
