@@ -13,13 +13,16 @@ from typing import Any
 from urllib.parse import quote, unquote
 
 HIDDEN = "(hidden)"
-_WORDS = r"(?:passw(?:or)?d|passphrase|secret|token|superdigest|authorization|(?:access|api|private|secret)[._-]?key)"
+_WORDS = (
+    r"(?:passw(?:or)?d|passphrase|secret|token|superdigest|authorization"
+    r"|(?:access|api|encryption|private|secret)[._-]?key|(?:(?<=[._])|(?<=-D)|store|key)(?:pass|pwd))"
+)
 _SECRET_NAME = re.compile(rf"(?:{_WORDS}|\bauth|_auth)$", re.IGNORECASE)
 # A password can contain any separator, so the rest of its line is hidden
 _ASSIGNMENT = re.compile(rf"""({_WORDS}\\?["']?[ \t]*[=:][ \t]*)(?!(?:YES|NO)\))\S.*""", re.IGNORECASE)
 # That pattern reads only a few MB a second, so it is applied only to blocks of lines with a part of one of its words
 _BLOCK = re.compile(r"(?:.+\n*){1,20}")
-_WORD_PARTS = ("pass", "secret", "token", "digest", "authorization", "key")
+_WORD_PARTS = ("pass", "pwd", "secret", "token", "digest", "authorization", "key")
 # Each pattern, whose first group is kept, by a lower-case text without which it cannot match
 _PATTERNS = {
     "</name>": rf"(?i)({_WORDS}\s*</name>\s*<value>)[^<]+",
@@ -33,7 +36,7 @@ _PATTERNS = {
 }
 # The value of an option such as -Dssl.keyStore.password=, and the login and the query of a URL. The name stays
 _PARTS = re.compile(
-    rf"""(?<![\w-])(?P<option>-[\w.-]{{0,200}}{_WORDS}=)(?:[^\s"']+|"[^"]*"|'[^']*')"""
+    rf"""(?<![\w-])(?P<option>-[\w.-]{{0,200}}(?:{_WORDS}|credentials?|account\.key[\w.-]*)=)(?:[^\s"']+|"[^"]*"|'[^']*')"""
     r"""|(?P<login>://)[^\s/"']+(?=@)|(?P<query>(?<=[\w/])\?)(?=[\w-]+=)[^\s"']+""",
     re.IGNORECASE,
 )

@@ -12,7 +12,9 @@ from typing import Any
 SECRET_VALUES = "awx_secret_values"  # noqa: S105 - a name
 """The extra variable with the secret parts of all settings, as JSON."""
 _WORDS = r"pass(?:word|wd|phrase)|secret|token|credential|(?:api|access|private)[_.-]?key"
-_KEY = re.compile(rf"{_WORDS}|^auth(?:orization)?$", re.IGNORECASE)
+_KEY = re.compile(
+    rf"{_WORDS}|^auth(?:orization)?$|(?:[._]|store|key)(?:pass|pwd)$|encryption[._-]key$|account\.key\b", re.IGNORECASE
+)
 # Such as secretName or token.max-lifetime
 _ABOUT_A_SECRET = re.compile(r"(?:(?<!user)name|enabled?|lifetime|interval)$", re.IGNORECASE)
 # An option such as -Dpassword=, a URL with a login or a signature, or a PEM key

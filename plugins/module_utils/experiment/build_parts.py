@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..benchmark.manifest import without_secrets
+from ..common.redaction import Redactor
 from ..file_system.hadoop_config import ENCODINGS, read_config
 from ..file_system.hadoop_files import parse, without_temporary
 from ..file_system.hadoop_overrides import without_overrides
@@ -66,7 +67,8 @@ def _applied(files: Sequence[File], texts: Iterable[str | None]) -> dict[str, An
     for file, text in zip(files, texts, strict=True):
         kept = parse(without_overrides(without_temporary(text), file["format"]), file["format"]) if text else {}
         properties = {**kept, **file["properties"], **file["overrides"]}
-        found[Path(file["path"]).name] = without_secrets(
-            {key: properties[key] for key in sorted({*properties} - _IGNORED)}
-        )
+        own = without_secrets({key: properties[key] for key in sorted({*properties} - _IGNORED)})
+        found[Path(file["path"]).name] = {
+            key: Redactor().text(value) if isinstance(value, str) else value for key, value in own.items()
+        }
     return found

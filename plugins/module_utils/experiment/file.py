@@ -37,6 +37,7 @@ from .axis import (
     points_of,
     reported_value,
 )
+from .file_secrets import secret_problems
 from .metrics import METRICS, metric_problems
 from .properties import is_property, property_problem
 from .typed_values import load_as_typed
@@ -374,6 +375,7 @@ def value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
         return
     yield from _axis_problems(definition)
     yield from variant_problems(definition)
+    yield from secret_problems(definition)
     measured = [with_settings(point, variant) for _value, point in points_of(definition) for variant in variants]
     operation_problems = dict.fromkeys(
         f"operations.{operation}: {problem.replace('benchmark_', '')}"
