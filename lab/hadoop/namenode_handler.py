@@ -7,10 +7,12 @@ the user's own build of λFS, NameNodes are its Java programs in containers, oth
 
 from __future__ import annotations
 
+import itertools
 import json
 import os
 import threading
 from collections import defaultdict
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from pathlib import Path
@@ -117,6 +119,7 @@ class Pods:
         for container in self._pools.remove_deleted():
             _workers.kill(container.directory)
             _loggers.pop(container.directory, None)
+            _invocations.pop(container.directory, None)
             if not self._pools.runs(container.action) and (real := containers()):
                 real.stop(container.action)
 
@@ -144,6 +147,8 @@ def _image_of(kind: str) -> str:
 
 _workers = Workers()
 _loggers: defaultdict[Path, RootLogger] = defaultdict(RootLogger)
+# Each NameNode logs this running total, as a researcher's build would log its own
+_invocations: defaultdict[Path, Iterator[int]] = defaultdict(lambda: itertools.count(1))
 _pods: dict[Path, Pods] = {}
 _PODS_LOCK = threading.Lock()
 
@@ -207,5 +212,6 @@ def _run(invocation: Invocation, cluster: str | None, conf: Path | None) -> dict
         body = {"functionName": invocation.name, "RESULT": None, "EXCEPTIONS": [str(error)]}
     if cluster and conf:
         errors = [f"ERROR {error}" for error in body.get("EXCEPTIONS") or []]
-        node_logs.append(Path(cluster), conf.name, "\n".join([f"INFO {invocation.name} was invoked", *errors]))
+        invoked = f"INFO {invocation.name} was invoked, invocations={next(_invocations[conf])}"
+        node_logs.append(Path(cluster), conf.name, "\n".join([invoked, *errors]))
     return {"statusCode": 200, "headers": _JSON, "body": body}

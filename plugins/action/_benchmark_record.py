@@ -5,17 +5,18 @@
 from __future__ import annotations
 
 import json
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils.benchmark.collected import namenode_files
 from ..module_utils.benchmark.evidence import Evidence
 from ..module_utils.benchmark.manifest import benchmark_manifest
 from ..module_utils.common.replacement import replace_file
 from ..module_utils.diagnostics.log_redaction import redact_log
-from ..module_utils.state.directory import write
 from ..plugin_utils.log_redactor import log_redactor
 from ..plugin_utils.plain_values import plain
 from ..plugin_utils.task_variables import HostVariables
@@ -40,10 +41,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         given = plain(self.validate_argument_spec(_SPEC)[1])
         directory, facts, evidence = Path(given["path"]), given["facts"], Evidence(**given["evidence"])
         redactor = log_redactor(self._templar, self._loader, given["state_dir"])
-        for host, text in evidence.journal_texts().items():
-            write(directory / "namenodes", f"{host}.log", redactor.values(text).encode(errors="replace"))
-        for log in list(directory.glob("namenodes/*.log")):
-            redact_log(log, redactor)
+        for host, log in evidence.journal_logs.items():
+            log.save(directory, host, redactor.values)
+        for file in chain.from_iterable(namenode_files(directory).values()):
+            redact_log(file, redactor)
         facts["plan"]["argv"] = redactor.values(facts["plan"]["argv"])
         hostvars = HostVariables(self._templar.available_variables["hostvars"])
         facts = evidence.completed(facts, directory, given["max_failed_percent"], given["cpu_tiers"], hostvars)

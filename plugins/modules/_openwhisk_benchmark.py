@@ -15,10 +15,11 @@ options:
       - V(queue) reads the counters of the queue in front of OpenWhisk.
       - V(cpu) reads the CPU time of the NameNodes' pods from the kubelets.
       - V(pods) reads the NameNodes' cache setting, and finds their pods that stayed pending.
-      - V(logs) writes one file without secrets for each NameNode's pod, also for pods that are gone.
+      - V(created) lists the running pods of actions.
+      - V(logs) writes the log of each NameNode's pod without secrets, also for pods that are gone.
     type: list
     elements: str
-    choices: [queue, cpu, pods, logs]
+    choices: [queue, cpu, pods, created, logs]
     required: true
   since:
     description: Start of the run, in ISO 8601 with a time zone.
@@ -29,7 +30,7 @@ options:
     type: float
     default: 0
   path:
-    description: The directory for the logs. Required for V(logs).
+    description: The run's directory. Required for V(logs).
     type: path
 attributes:
   check_mode:
@@ -53,7 +54,11 @@ EXAMPLES = "\n# Internal\n"
 #     it, also the `seconds` that it has used, and their `time`.
 #   pods.has_cache: Whether the NameNodes' configuration turns their metadata cache on.
 #   pods.stayed_pending: The pods of actions that were pending for more than 40 seconds.
+#   created.pods: By the name of a pod, when it was created, in seconds since 1970.
 #   logs.problems: What could not be read, and why.
+#   logs.complete_since: The time since which the nodes have kept every line; null if that is unknown.
+#   logs.kept: The pods of which the nodes have a log.
+#   logs.stored: By the name of a pod that logged during the run, `has_start` and `gap` as in the class Log.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -266,12 +266,14 @@ def test_a_benchmark_stores_a_valid_result(site):
 
 
 def test_an_experiment_with_one_system_ends_with_its_figure(site):
-    save_experiment(site, "my", f"systems: [lambdafs]\nclients: 0\noperations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}")
+    own = "systems: [lambdafs]\nclients: 0\noperations: [write]\nmetrics: {invocations: 'invocations=([0-9]+)'}\n"
+    save_experiment(site, "my", own + ONE_SHORT_RUN + FEW_FILES)
     site.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=my.yml").succeeded()
     ((system, clients, throughput),) = [
         (row["system"], row["clients"], float(row["throughput_ops_per_s"])) for row in table(site, "my")
     ]
     assert (system, clients, throughput > 0) == ("lambdafs", "0", True)
+    assert float(table(site, "my")[0]["invocations"]) > 0
     assert has_figure(site, "my")
     assert not any(can_upgrade(site, vm) for vm in (DRIVER, MANAGER))
     manifests = (path.read_text(encoding="utf-8") for path in results(site, "my").glob("runs/*/manifest.json"))

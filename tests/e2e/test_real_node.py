@@ -143,7 +143,7 @@ def test_both_daemon_sets_run_and_an_actions_log_outlives_its_pod(run_role, plat
     def kept(file):
         return platform.run("kubectl", "get", "--raw", f"/api/v1/nodes/{node}/proxy/logs/lambdafs/openwhisk/{file}")
 
-    file = wait_for(lambda: kept("index").split(), "the link to the log")[-1]
+    file = wait_for(lambda: kept("index").split()[3:], "the link to the log")[-1]
     wait_for(lambda: kept(file), "the action's output")
     platform.run("kubectl", "delete", "pod", "action", "--namespace=openwhisk")
     assert "last words" in kept(file)

@@ -4,16 +4,21 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from ..common.failure_text import failure_text
+from ..common.kubernetes import seconds_of
+from .collected import COLLECTED, collected_record
 from .completeness import completeness_problems, lost_namenode_problems, pending_problems
 from .config import LAMBDAFS
 from .cpu_use import cpu_facts
 from .logs import check_logs
+from .namenode_logs import Log, journal_log, pod_findings
 from .queue_use import queue_outcome
 
 Result = Mapping[str, Any]
@@ -33,6 +38,7 @@ class Evidence:
         before: of _openwhisk_benchmark before the load; empty if the run has failed earlier.
         after: of that module after the load.
         journals: of journalctl on HopsFS's NameNodes, with the newest line first.
+        begin: the start of the run, in ISO 8601.
     """
 
     hosts: Sequence[Result]
@@ -41,6 +47,7 @@ class Evidence:
     before: Result
     after: Result
     journals: Sequence[Result]
+    begin: str
 
     def completed(
         self,
@@ -80,6 +87,7 @@ class Evidence:
                 "utility_checksum": leader["program_checksum"],
                 "classes": leader["classes"],
             },
+            COLLECTED: collected_record(directory, *self._log_findings(facts["system"], reported)),
             "vms": {host["item"]: host["facts"] for host in self.hosts},
         }
 
@@ -87,19 +95,31 @@ class Evidence:
         """What the results lack, although the run is valid without it."""
         cpu = [*self.samples, *(_answers(one, is_measured)["cpu"] for one in (self.before, self.after))]
         logs = self.after.get("logs", self.after)
+        silence = [f"no NameNode has logged a line since {self.begin}"] if logs.get("stored") == {} else []
         missing = {
             "The CPU use of a tier is unknown": [failure_text(one) for one in cpu if "msg" in one],
             "Some NameNode logs were not stored": [
-                *logs.get("problems", []),
+                *(logs.get("problems") or silence),
                 *(one["msg"] for one in (logs, *self.journals) if one.get("msg")),
             ],
         }
         return [f"{what}: {'; '.join(dict.fromkeys(causes))}" for what, causes in missing.items() if causes]
 
-    def journal_texts(self) -> dict[str, str]:
+    @cached_property
+    def journal_logs(self) -> dict[str, Log]:
         """The log of each of HopsFS's NameNodes that has answered."""
         read = (one for one in self.journals if "stdout_lines" in one)
-        return {one["item"]: "\n".join(reversed(one["stdout_lines"])) + "\n" for one in read}
+        return {one["item"]: journal_log(one["stdout_lines"], seconds_of(self.begin)) for one in read}
+
+    def _log_findings(self, system: str, outcome: Result) -> tuple[Counter[str], set[str]]:
+        """The gaps in the NameNodes' logs, and the NameNodes whose logs begin with their first line."""
+        if system == LAMBDAFS:
+            pods = [one.get("created", {}) for one in (self.before, self.after)]
+            return pod_findings(self.after.get("logs", {}), pods, seconds_of(self.begin), outcome.get("cold_starts", 0))
+        if not self.journals or any(one.get("rc") != 0 for one in self.journals):
+            return Counter(unread=1), set()
+        logs = self.journal_logs
+        return Counter(log.gap for log in logs.values() if log.gap), {host for host in logs if logs[host].has_start}
 
 
 def _answers(result: Result, is_measured: bool) -> dict[str, Result]:

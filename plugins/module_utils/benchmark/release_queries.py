@@ -10,15 +10,13 @@ from typing import Any
 
 from ansible.module_utils.secrets import mask_secrets
 
-from ..common.kubernetes import KubernetesError, Release, seconds_of
-from ..diagnostics.cluster import save_namenode_logs
+from ..common.kubernetes import KubernetesError, Release, created, name_of, seconds_of, started
 from ..openwhisk.inspection import has_namenode_cache
+from ..openwhisk.namenode_pods import action_pods
 from ..openwhisk.pod_cpu import cpu_times
 from ..openwhisk.queue_counters import queue_counters
 from ..openwhisk.scaling import stayed_pending
-
-_LOG_BYTES = 100 << 20
-_LOG_SECONDS = 120
+from .namenode_logs import save_pod_logs
 
 
 def _pods(release: Release, given: Mapping[str, Any]) -> dict[str, Any]:
@@ -26,16 +24,19 @@ def _pods(release: Release, given: Mapping[str, Any]) -> dict[str, Any]:
     return {"has_cache": has_namenode_cache(release), "stayed_pending": pending}
 
 
+def _created(release: Release, _given: Mapping[str, Any]) -> dict[str, Any]:
+    return {"pods": {name_of(pod): created(pod) for pod in action_pods(release) if started(pod) is not None}}
+
+
 def _logs(release: Release, given: Mapping[str, Any]) -> dict[str, Any]:
-    saved = save_namenode_logs(release, Path(given["path"]), seconds_of(given["since"]), _LOG_BYTES, _LOG_SECONDS)
-    silence = [] if saved.files else [f"no NameNode has logged a line since {given['since']}"]
-    return {"problems": saved.problems or silence}
+    return save_pod_logs(release, Path(given["path"]), seconds_of(given["since"]))
 
 
 QUERIES: dict[str, Callable[[Release, Mapping[str, Any]], dict[str, Any]]] = {
     "queue": lambda release, _given: {"queues": queue_counters(release)},
     "cpu": lambda release, given: {"pods": cpu_times(release, given["after"], given["timeout"])},
     "pods": _pods,
+    "created": _created,
     "logs": _logs,
 }
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -16,7 +15,6 @@ from ansible.module_utils.common.yaml import yaml_dump
 from ..common.kubernetes import CONFIGURATION, Object, Release, name_of
 from ..common.redaction import Redactor, is_secret_name, named_secrets
 from ..file_system.hadoop_files import parse
-from ..state.directory import write
 from .evidence import TRUNCATED, Evidence, last_lines
 from .namenode_logs import namenode_logs
 
@@ -68,14 +66,6 @@ def redacted_namenode_logs(release: Release, since: float, max_bytes: int, secon
         evidence.files = namenode_logs(release, evidence, since, max_bytes, deadline)
     redactor = Redactor(evidence.secrets)
     evidence.files = {pod: redactor.text(text) for pod, text in evidence.files.items()}
-    return evidence
-
-
-def save_namenode_logs(release: Release, directory: Path, since: float, max_bytes: int, seconds: float) -> Evidence:
-    """Write those lines to a file for each pod."""
-    evidence = redacted_namenode_logs(release, since, max_bytes, seconds)
-    for pod, text in evidence.files.items():
-        write(directory, f"{pod}.log", text.encode())
     return evidence
 
 

@@ -15,8 +15,10 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from ..benchmark.collected import COLLECTED
 from ..benchmark.output import Trial
 from ..common.advice import file_advice
+from .counters import GAPS
 from .directory import (
     DEFINITION,
     MANIFEST,
@@ -52,6 +54,7 @@ NEEDED = (
     "cpu_sampled_seconds",
     "namenode_vcpus",
     "shared_hosts",
+    COLLECTED,
 )
 RESTORE_RUN = "restore it, or move the run's directory away to continue without that run"
 
@@ -65,14 +68,12 @@ class Result:
         manifest: of its manifest, the keys that are `NEEDED`.
         summary: what its logs and samples show.
         testbed: the machines that it ran on, see `testbed_of`.
-        expressions: the regular expression of each metric of its experiment.
     """
 
     folder: Path
     manifest: Mapping[str, Any]
     summary: Summary = field(compare=False)
     testbed: Mapping[str, str]
-    expressions: Mapping[str, str]
 
     @property
     def key(self) -> str:
@@ -92,12 +93,13 @@ class Result:
     @property
     def metrics(self) -> Mapping[str, float | None]:
         """The value of each metric of its experiment; None if it is unknown."""
-        return dict.fromkeys(self.expressions)
+        return {name: counter["value"] for name, counter in self.summary.counters().items()}
 
     @property
     def metric_gaps(self) -> Mapping[str, str]:
         """The reason for each metric without a value."""
-        return dict.fromkeys(self.expressions, "the NameNodes' logs were not read")
+        gaps = {name: counter["gaps"] for name, counter in self.summary.counters().items()}
+        return {name: next(text for gap, text in GAPS.items() if gap in own) for name, own in gaps.items() if own}
 
     @property
     def warmup_trials(self) -> int:
@@ -147,7 +149,7 @@ def read_results(folder: Path) -> list[Result]:
             if manifest := _read_manifest(run / MANIFEST):
                 upgraded = upgraded_manifest(manifest, definition)
                 needed = {key: upgraded[key] for key in NEEDED if key in upgraded}
-                found.append(Result(run, needed, Summary(run, needed), testbed_of(manifest), expressions))
+                found.append(Result(run, needed, Summary(run, needed, expressions), testbed_of(manifest)))
             else:
                 unfinished.append(run)
         except ExperimentError as error:

@@ -3,6 +3,7 @@
 """Reduces the logs and latency samples of a run to summary.json, which is all that a report needs of them.
 
 A summary has three parts: the trials, and for the Spotify workload the load of each second and the latency histograms.
+A run whose experiment has metrics gets a fourth, with the counters of the NameNodes' logs.
 A part is reduced once, and only from complete files. Its reader returns None while they are not.
 """
 
@@ -18,11 +19,13 @@ from dataclasses import asdict, astuple
 from pathlib import Path
 from typing import Any
 
+from ..benchmark.collected import SAMPLES
 from ..benchmark.completeness import has_workload_end
 from ..benchmark.logs import LEADER_LOG, lines_of, log_files
 from ..benchmark.output import Trial, read_trials
 from ..benchmark.rate_limiter import Load, load_of_run
 from ..common.advice import abridged, file_advice
+from .counters import expression_sha256, reduce_counters
 from .directory import MANIFEST
 from .earlier_formats import reported_samples
 from .file import ExperimentError
@@ -30,7 +33,6 @@ from .file import ExperimentError
 SUMMARY = "summary.json"
 SECOND_REQUEST = "complete request"
 _FORMAT = 1
-_SAMPLES = "random_workload_data"
 # λFS's branch writes each line of the operations' files to this one too
 _ALL_SAMPLES = "ALL_OPS.dat"
 # Name of the utility's file: the operation. λFS's branch has a file for each request, HopsFS's for each operation
@@ -57,8 +59,11 @@ class _IncompleteError(Exception):
 class Summary:
     """The parts that a run's summary.json has. The others are reduced when they are first used."""
 
-    def __init__(self, folder: Path, manifest: Mapping[str, Any]) -> None:
+    def __init__(self, folder: Path, manifest: Mapping[str, Any], expressions: Mapping[str, str]) -> None:
         """Read the file, if the run has one.
+
+        Args:
+            expressions: the regular expression of each metric.
 
         Raises:
             ExperimentError: it is damaged, or belongs to another run.
@@ -71,6 +76,8 @@ class Summary:
         self._stored = _read(self.file, self._outcome_checksum)
         self._parts: dict[str, Any] = dict(self._stored.get("parts", {}))
         self._gaps: dict[str, str] = {}
+        self._expressions = expressions
+        self._counters = {one["sha256"]: one for one in self._parts.get("metrics", [])}
 
     @property
     def operations(self) -> Mapping[str, int] | None:
@@ -92,6 +99,17 @@ class Summary:
         part = self._part("latencies", self._reduce_latencies) if self._is_workload else {}
         return None if part is None else {name: Counter(dict(counts)) for name, counts in part.items()}
 
+    def counters(self) -> dict[str, Mapping[str, Any]]:
+        """For each metric, what `reduce_counters` returns."""
+        checksums = {name: expression_sha256(expression) for name, expression in self._expressions.items()}
+        if new := sorted({self._expressions[name] for name, own in checksums.items() if own not in self._counters}):
+            reduced = reduce_counters(self._folder, self._manifest, new)
+            self._counters |= {one["sha256"]: one for one in reduced}
+            # Missing logs may return. The counters of earlier expressions stay, because their logs may not
+            if lasting := [one for one in reduced if "missing" not in one["gaps"]]:
+                self._parts["metrics"] = [*self._parts.get("metrics", []), *lasting]
+        return {name: self._counters[own] for name, own in checksums.items()}
+
     def missing(self) -> list[str]:
         """Reduce all parts, and return why some cannot be."""
         for read in (self.trials, self.load, self.latencies):
@@ -101,7 +119,9 @@ class Summary:
     def new_content(self, operations: Mapping[str, int]) -> bytes | None:
         """The content of the file for a valid run with these counts; None if no part can be added to it."""
         self.missing()
-        if self._parts.keys() == self._stored.get("parts", {}).keys():
+        if self._manifest["labels"].get("repetition"):
+            self.counters()
+        if self._parts == self._stored.get("parts", {}):
             return None
         content = {
             "format": _FORMAT,
@@ -150,22 +170,22 @@ class Summary:
         return [astuple(second) for second in load_of_run(self._folder)]
 
     def _reduce_latencies(self) -> dict[str, list[tuple[int, int]]]:
-        entries = sorted(self._folder.glob(f"{_SAMPLES}/*/*"))
+        entries = sorted(self._folder.glob(f"{SAMPLES}/*/*"))
         files = [entry for entry in entries if entry.suffix == ".txt"]
         if packed := [one.name for one in entries if one.stem.endswith(".txt") and one.with_suffix("") not in files]:
-            raise _IncompleteError(f"{abridged(packed, _SHOWN_FILES)} in {_SAMPLES} must be unpacked")
+            raise _IncompleteError(f"{abridged(packed, _SHOWN_FILES)} in {SAMPLES} must be unpacked")
         if self._plan.get("done") and not files:
-            raise _IncompleteError(f"the samples in {_SAMPLES} are missing")
+            raise _IncompleteError(f"the samples in {SAMPLES} are missing")
         found: dict[str, Counter[int]] = {}
         for file in files:
             if counts := _count_samples(file):
                 found.setdefault(_OPERATIONS.get(file.stem, file.stem.lower()), Counter()).update(counts)
         size = sum(file.stat().st_size for file in files)
         if any(one.name == _ALL_SAMPLES and one.stat().st_size != size for one in entries):
-            raise _IncompleteError(f"the operations' files in {_SAMPLES} do not add up to {_ALL_SAMPLES}")
+            raise _IncompleteError(f"the operations' files in {SAMPLES} do not add up to {_ALL_SAMPLES}")
         total, reported = sum(counts.total() for counts in found.values()), reported_samples(self._folder)
         if total < reported:
-            raise _IncompleteError(f"{_SAMPLES} has {total:,} of the {reported:,} samples that a table counted")
+            raise _IncompleteError(f"{SAMPLES} has {total:,} of the {reported:,} samples that a table counted")
         return {name: sorted(counts.items()) for name, counts in found.items()}
 
 
@@ -175,7 +195,7 @@ def _count_samples(file: Path) -> Counter[int]:
     with file.open("rb") as stream:
         while block := stream.read(_BLOCK_BYTES) + stream.readline(_BLOCK_BYTES):
             if not _SAMPLE_LINES.fullmatch(block):
-                raise _IncompleteError(f"{file.name} in {_SAMPLES} is damaged")
+                raise _IncompleteError(f"{file.name} in {SAMPLES} is damaged")
             texts.update(block.replace(b"\n", b",").split(b",")[1::2])
     counts: Counter[int] = Counter()
     for text in filter(_LATENCY.fullmatch, texts):

@@ -18,7 +18,7 @@
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
-    queries: [queue, cpu]
+    queries: [queue, cpu, created]
     since: "{{ __benchmark_begin }}"
     timeout: 30
   register: __benchmark_before

@@ -48,11 +48,11 @@
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     queries: >-
-      {{ (['queue', 'cpu', 'pods'] if __benchmark_run.is_measured else [])
+      {{ (['queue', 'cpu', 'pods', 'created'] if __benchmark_run.is_measured else [])
          + (['logs'] if eks_openwhisk_kept_logs_mb | default(1) | int > 0 else []) }}
     since: "{{ __benchmark_begin }}"
     after: "{{ __benchmark_periods | flatten | last | default(0) }}"
-    path: "{{ __benchmark_results }}/namenodes"
+    path: "{{ __benchmark_results }}"
     timeout: 30
   register: __benchmark_after
   failed_when: false # a measurement is then invalid, but its manifest is still written
@@ -64,9 +64,7 @@
 # Their unit hides the database password
 - name: Read the logs of HopsFS's NameNodes
   ansible.builtin.command:
-    cmd: >-
-      journalctl --unit=hopsfs-namenode --quiet --utc --output=short-iso-precise --lines=20000 --reverse
-      --since='{{ __benchmark_begin | to_datetime('%Y-%m-%dT%H%M%SZ') }} UTC'
+    cmd: journalctl --unit=hopsfs-namenode --quiet --utc --output=short-iso-precise --lines=20000 --reverse
   loop: "{{ __benchmark_cpu_tiers.namenodes }}"
   delegate_to: "{{ item }}"
   become: true
@@ -89,6 +87,7 @@
       before: "{{ __benchmark_before }}"
       after: "{{ __benchmark_after }}"
       journals: "{{ __benchmark_journals.results }}"
+      begin: "{{ __benchmark_begin }}"
     facts:
       benchmark: "{{ benchmark_name | lambdafs.cluster._or_empty }}"
       labels: "{{ benchmark_labels }}"

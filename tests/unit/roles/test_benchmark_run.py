@@ -54,7 +54,7 @@ PYTHONPATH={ROOT} exec {sys.executable} -c "{UTILITY}" "$@"
 def runs(directory):  # noqa: F811
     """Runs the role with each set of variables in one playbook, and returns its output with what a callback gets."""
     programs = {"systemd-run": SYSTEMD_RUN, "systemctl": SYSTEMCTL, "bin/java": JAVA}
-    programs["journalctl"] = f"#!/bin/sh\necho 'last {MARK}'\necho first\n"
+    programs["journalctl"] = f"#!/bin/sh\necho 'last {MARK}'\necho first\necho '2020-01-01T00:00:00+0000 {MARK}'\n"
     for name, text in (programs | {"bin/hdfs": "#!/bin/sh\necho Hadoop 3\n"}).items():
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text, encoding="utf-8")
@@ -134,8 +134,10 @@ def test_each_run_stores_its_own_results_and_no_secret(directory, runs):  # noqa
     assert (valid["namenode_cache"], valid["settings"]["benchmark_trials"]) == (False, 1)
     assert valid["vms"]["driver"]["ansible_processor_vcpus"] == os.cpu_count()
     names = sorted(path.name for path in folders["stat"].iterdir())
-    assert names == ["follower-client.log", "leader.log", "manifest.json", "namenodes", "output"]
+    assert names == ["follower-client.log", "leader.log", "manifest.json", "namenodes", "namenodes-before", "output"]
     assert (folders["stat"] / "namenodes/client.log").read_text(encoding="utf-8") == "first\nlast (hidden)\n"
+    record = valid["collected"]
+    assert (len(record["logs_sha256"]), len(record["namenodes"]), record["namenode_gaps"]) == (2, 1, {"unread": 1})
     assert "Some NameNode logs were not stored" in output
     assert [len(list(folders[name].glob("output/*"))) for name in ("stat", "reads_v2")] == [2, 2]  # with the warm-up
     assert ["kubeconfig" in problem for problem in unproven["outcome"]["problems"]] == [True, True]

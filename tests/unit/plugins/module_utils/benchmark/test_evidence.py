@@ -22,6 +22,7 @@ FOUND = {
     "before": QUERIED,
     "after": QUERIED,
     "journals": [],
+    "begin": "2027-01-05T120000Z",
 }
 
 
