@@ -42,7 +42,7 @@ def store_experiment(directory: Path, text: str, samples: int = 200, *, shares_s
         folder = directory / "runs" / f"2027-01-05T{number // 60:02}{number % 60:02}00Z-{run['benchmark']}"
         platform, chance = PLATFORMS[run["labels"]["system"]], random.Random(number)  # noqa: S311
         folder.mkdir(parents=True)
-        _store_run(folder, run, platform, chance)
+        _store_run(folder, run, platform, chance, _operations(platform, samples))
         if run["benchmark"] == "random_workload":
             (data := folder / "random_workload_data/id").mkdir(parents=True)
             if shares_samples and platform in first:
@@ -53,7 +53,7 @@ def store_experiment(directory: Path, text: str, samples: int = 200, *, shares_s
     return directory
 
 
-def _store_run(folder: Path, run: Mapping[str, Any], platform: str, chance: random.Random) -> None:
+def _store_run(folder: Path, run: Mapping[str, Any], platform: str, chance: random.Random, sampled: int) -> None:
     manifest = json.loads(min(EXAMPLE.glob("runs/*/manifest.json")).read_text(encoding="utf-8"))
     followers, seconds = run["labels"]["clients"], run["settings"].get("workload_duration_ms", 0) // 1000
     trials = [round(chance.uniform(1000, 1300) * (1 + (platform == "lambdafs")), 4) for _ in range(1 if seconds else 2)]
@@ -67,23 +67,38 @@ def _store_run(folder: Path, run: Mapping[str, Any], platform: str, chance: rand
         "throughput": [] if seconds else trials,
         "live_namenodes": [chance.randint(2, 3) for _ in range(seconds or 9)],
     }
+    # The samples are those of all VMs, or for HopsFS those of the followers if it has some
+    vms = followers + (platform == "lambdafs" or not followers)
+    counts = [sampled // vms] * followers + [sampled // vms + sampled % vms]
+    if seconds:
+        manifest["outcome"]["operations"] = {"successful": sum(counts), "failed": 0}
     (folder / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
     for name in ("leader", *(f"follower-i-{number}" for number in range(followers))):
-        lines = [
+        lines = [f"Executing randomly-generated workload id for duration {seconds * 1000} ms."] * bool(seconds)
+        lines += [
             f"12:{second // 60:02}:{second % 60:02}.000 [main] INFO limiter.DistributionRateLimiter -"
             f" Completed: {chance.randint(450, 500)} Released: 500"
             for second in range(seconds + bool(seconds))
         ]
         lines += [f"Randomly-generated workload ended after {seconds * 1000} ms."] * bool(seconds)
         if name == "leader":
+            lines += [f"Num Ops Performed   : {count}" for count in counts if seconds]
             row = "{0} 90 10 0.9 2 9 3 {1:.4f}" if platform == "lambdafs" else "{0} 3 {1:.4f}"
             lines += ["throughput (ops/sec), cache hits", *(row.format(one, seconds or 6400 / one) for one in trials)]
         (folder / f"{name}.log").write_text("\n".join([*lines, "", "> "]), encoding="utf-8")
 
 
+def _lines(platform: str, samples: int) -> dict[str, int]:
+    shares = _SHARES[platform] | dict.fromkeys(_WRITES[platform], 0.01)
+    return {name: round(samples * share) for name, share in shares.items()}
+
+
+def _operations(platform: str, samples: int) -> int:
+    return sum(count for name, count in _lines(platform, samples).items() if name != "complete")
+
+
 def _store_samples(data: Path, platform: str, samples: int, chance: random.Random) -> None:
-    for name, share in (_SHARES[platform] | dict.fromkeys(_WRITES[platform], 0.01)).items():
-        count = round(samples * share)
+    for name, count in _lines(platform, samples).items():
         latencies = (int(chance.lognormvariate(0.7, 1)) for _ in range(min(count, _DISTINCT_LINES)))
         lines = [f"{1799125020699 + number},{latency}\n" for number, latency in enumerate(latencies)]
         content = "".join(lines) * (count // _DISTINCT_LINES) + "".join(lines[: count % _DISTINCT_LINES])

@@ -8,7 +8,8 @@ It is a part of the manifest, which users publish, so it has checksums instead o
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection, Iterator, Mapping
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,10 @@ from .namenode_logs import BEFORE, DURING
 
 COLLECTED = "collected"
 SAMPLES = "random_workload_data"
+
+
+class IncompleteError(Exception):
+    """Names a file of a run that is not as the run left it, and what is wrong with it."""
 
 
 class Reader:
@@ -46,6 +51,22 @@ def text_sha256(*files: Path) -> str:
     for _block in reader.blocks():
         pass
     return reader.sha256
+
+
+def check_files(files: Sequence[Path], recorded: Sequence[str], kind: str) -> None:
+    """Check that these are the files with the recorded checksums.
+
+    Raises:
+        IncompleteError: they are not. `kind` is a plural for its message.
+    """
+    unseen = Counter(recorded)
+    for file in files:
+        own = text_sha256(file)
+        unseen[own] -= 1
+        if unseen[own] < 0:
+            raise IncompleteError(f"{file.name} differs from the file that the run collected")
+    if unseen.total():
+        raise IncompleteError(f"it has {len(files)} of the {len(recorded)} {kind} that it collected")
 
 
 def sample_files(run: Path) -> list[Path]:

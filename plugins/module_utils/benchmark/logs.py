@@ -49,7 +49,10 @@ def lines_of(file: Path) -> Iterator[str]:
 def measured_trials(directory: Path, warmup_trials: int) -> list[Trial]:
     """The trials in the leader's log that follow the warm-up."""
     file = directory / LEADER_LOG
-    return read_trials(lines_of(file))[warmup_trials:] if file.is_file() else []
+    if not file.is_file():
+        return []
+    # A row that was cut would be read with other columns
+    return read_trials(line for line in lines_of(file) if line.endswith("\n"))[warmup_trials:]
 
 
 def check_logs(directory: Path, warmup_trials: int, max_failed_percent: float) -> dict[str, Any]:
@@ -69,7 +72,7 @@ def check_logs(directory: Path, warmup_trials: int, max_failed_percent: float) -
                 statuses[match[1]] += 1
         for kind, trials in counts.items():
             operations[kind] = operations.get(kind, 0) + sum(trials[warmup_trials:])
-    operations = operations or _workload_operations(directory)
+    operations = operations or workload_operations(directory)
     failed, total = operations.get("failed", 0), sum(operations.values())
     problems = []
     if failed * 100 > max_failed_percent * total:
@@ -87,7 +90,7 @@ def check_logs(directory: Path, warmup_trials: int, max_failed_percent: float) -
     return {"operations": operations, "problems": problems}
 
 
-def _workload_operations(directory: Path) -> dict[str, int]:
+def workload_operations(directory: Path, *, without_leader: bool = False) -> dict[str, int]:
     """The counts of a run of the Spotify workload; empty if it has not begun."""
     leader = directory / LEADER_LOG
     if not leader.is_file() or not any(_WORKLOAD_START in line for line in lines_of(leader)):
@@ -95,7 +98,8 @@ def _workload_operations(directory: Path) -> dict[str, int]:
     counts = [int(match[1]) for match in map(_WORKLOAD_COUNT.search, lines_of(leader)) if match]
     # Without followers, the branch for HopsFS prints only its table
     counts = counts or [round(trial.throughput * (trial.seconds or 0)) for trial in measured_trials(directory, 0)]
-    return {"successful": sum(counts), "failed": sum(map(_workload_failures, log_files(directory)))}
+    first = int(without_leader)
+    return {"successful": sum(counts[first:]), "failed": sum(map(_workload_failures, log_files(directory)[first:]))}
 
 
 def _workload_failures(file: Path) -> int:

@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ..benchmark.collected import COLLECTED, Reader, namenode_files
+from ..benchmark.collected import COLLECTED, IncompleteError, Reader, namenode_files
 from ..benchmark.config import LAMBDAFS
 from ..benchmark.output import read_number
 from ..common.kubernetes import seconds_of
@@ -89,16 +89,12 @@ def reduce_counters(run: Path, manifest: Mapping[str, Any], expressions: Sequenc
     elif not (gaps := record["namenode_gaps"]):
         try:
             totals = _read_totals(run, manifest, [re.compile(one) for one in expressions])
-        except (OSError, _ChangedError):
+        except (OSError, IncompleteError):
             gaps = {"missing": 1}
     return [
         {"sha256": expression_sha256(expression), **({"value": None, "gaps": gaps} if gaps else _sum(own))}
         for expression, own in zip(expressions, totals, strict=True)
     ]
-
-
-class _ChangedError(Exception):
-    """The logs are not those that the run collected."""
 
 
 def _read_totals(
@@ -107,7 +103,7 @@ def _read_totals(
     """For each pattern, the total of each NameNode, and whether its log begins with its first line."""
     recorded, logs = manifest[COLLECTED]["namenodes"], namenode_files(run).values()
     if len(logs) != len(recorded):
-        raise _ChangedError
+        raise IncompleteError(GAPS["missing"])
     unread = Counter(one["sha256"] for one in recorded)
     without_start = {one["sha256"] for one in recorded if not one["has_start"]}
     start, end = manifest["outcome"]["measured"]
@@ -119,7 +115,7 @@ def _read_totals(
         for index, time, text in _matches(reader.blocks(), separator, patterns):
             totals[index].add(time, text)
         if not unread[reader.sha256]:
-            raise _ChangedError
+            raise IncompleteError(GAPS["missing"])
         unread[reader.sha256] -= 1
         for own, total in zip(found, totals, strict=True):
             own.append((total, reader.sha256 not in without_start))

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import count
 from pathlib import Path
@@ -177,20 +178,27 @@ def reported_prices(report: Mapping[str, Any], experiment: Mapping[str, Any]) ->
     return experiment.get("prices", report.get("prices"))
 
 
-def reported_samples(run: Path) -> int:
-    """The most latency samples that a report counted for a run. Up to release 0.9.0, nothing else recorded that."""
-    tables = (run.parent.parent / TABLE, *run.parent.parent.glob(f"{EARLIER}/*/{TABLE}"))
-    return max(_samples_in(table, run.name) for table in tables)
+def reported_samples(directory: Path) -> Counter[str]:
+    """The most latency samples that a report of an experiment counted for each run, by the run's name."""
+    found: Counter[str] = Counter()
+    for table in (directory / TABLE, *directory.glob(f"{EARLIER}/*/{TABLE}")):
+        found |= _samples_in(table)
+    return found
 
 
-def _samples_in(table: Path, name: str) -> int:
-    """The samples of a run in the latency.csv beside a table; 0 if its columns do not identify that run."""
-    runs = [row for row in stored_rows(table) if row.get("operation") == "random_workload"]
-    own = next((row for row in runs if row.get("run") == name), None)
-    if not own or not (lines := stored_rows(table.with_name(LATENCY_TABLE))):
-        return 0
-    key = {(column, own[column]) for column in _RUN_COLUMNS if column in own and column in lines[0]}
-    if sum(key <= row.items() for row in runs) > 1:
-        return 0
-    counts = (line.get("count", "") for line in lines if key <= line.items())
-    return sum(map(int, filter(str.isdecimal, counts)))
+def _samples_in(table: Path) -> Counter[str]:
+    """The samples in the latency.csv beside a table, for each run that its columns identify."""
+    runs = [row for row in stored_rows(table) if row.get("operation") == "random_workload" and "run" in row]
+    if not runs or not (lines := stored_rows(table.with_name(LATENCY_TABLE))):
+        return Counter()
+    columns = [column for column in _RUN_COLUMNS if column in runs[0] and column in lines[0]]
+
+    def key(row: Mapping[str, str]) -> tuple[str, ...]:
+        return tuple(row[column] for column in columns)
+
+    samples: Counter[tuple[str, ...]] = Counter()
+    for line in lines:
+        if line.get("count", "").isdecimal():
+            samples[key(line)] += int(line["count"])
+    sharing = Counter(map(key, runs))
+    return Counter({row["run"]: samples[key(row)] for row in runs if sharing[key(row)] == 1})

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from ..benchmark.latency import PERCENTILES, corrected_latencies, percentiles
 from .results import Result
-from .summary import SECOND_REQUEST
+from .samples import SECOND_REQUEST
 
 
 def latency_of(result: Result, throughput: float, operations: float) -> dict[str, float]:

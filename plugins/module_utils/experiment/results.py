@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from functools import cached_property
+from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import Any
 
@@ -30,7 +30,7 @@ from .directory import (
     stored_rows,
     write_result,
 )
-from .earlier_formats import upgraded_manifest, upgraded_outcome
+from .earlier_formats import reported_samples, upgraded_manifest, upgraded_outcome
 from .file import ExperimentError
 from .metrics import METRICS
 from .summary import SUMMARY, Summary
@@ -142,14 +142,15 @@ def read_results(folder: Path) -> list[Result]:
     """
     definition = read_definition(folder) if (folder / DEFINITION).exists() or is_kept_report(folder) else {}
     directory = experiment_directory(folder)
-    expressions = definition.get(METRICS, {})
+    expressions, table_samples = definition.get(METRICS, {}), cache(partial(reported_samples, directory))
     found, problems, unfinished = [], [], []
     for run in sorted(path for path in (directory / RUNS).glob("*") if path.is_dir()):
         try:
             if manifest := _read_manifest(run / MANIFEST):
                 upgraded = upgraded_manifest(manifest, definition)
                 needed = {key: upgraded[key] for key in NEEDED if key in upgraded}
-                found.append(Result(run, needed, Summary(run, needed, expressions), testbed_of(manifest)))
+                summary = Summary(run, needed, expressions, table_samples)
+                found.append(Result(run, needed, summary, testbed_of(manifest)))
             else:
                 unfinished.append(run)
         except ExperimentError as error:
@@ -186,7 +187,7 @@ def successes(results: Iterable[Result]) -> dict[str, Result]:
 
 
 def new_summaries(results: Iterable[Result]) -> dict[Path, bytes]:
-    """Reduce the valid runs whose summary lacks a part, and return the files to write."""
+    """Reduce the valid runs whose summary lacks a part or has a wrong one, and return the files to write."""
     valid = (result for result in results if not result.problems)
     contents = ((one.summary.file, one.summary.new_content(one.outcome["operations"])) for one in valid)
     return {file: content for file, content in contents if content}

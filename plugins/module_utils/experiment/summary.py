@@ -4,7 +4,7 @@
 
 A summary has three parts: the trials, and for the Spotify workload the load of each second and the latency histograms.
 A run whose experiment has metrics gets a fourth, with the counters of the NameNodes' logs.
-A part is reduced once, and only from complete files. Its reader returns None while they are not.
+A part is reduced once, and only from files that are proven complete. Its reader returns None until then.
 """
 
 from __future__ import annotations
@@ -12,58 +12,45 @@ from __future__ import annotations
 import hashlib
 import json
 import math
-import re
 from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, astuple
 from pathlib import Path
 from typing import Any
 
-from ..benchmark.collected import SAMPLES
+from ..benchmark.collected import COLLECTED, SAMPLES, IncompleteError, check_files
 from ..benchmark.completeness import has_workload_end
-from ..benchmark.logs import LEADER_LOG, lines_of, log_files
-from ..benchmark.output import Trial, read_trials
+from ..benchmark.logs import LEADER_LOG, log_files, measured_trials
+from ..benchmark.output import Trial
 from ..benchmark.rate_limiter import Load, load_of_run
 from ..common.advice import abridged, file_advice
 from .counters import expression_sha256, reduce_counters
 from .directory import MANIFEST
-from .earlier_formats import reported_samples
 from .file import ExperimentError
+from .samples import Samples, check_samples, least_samples, read_samples
 
 SUMMARY = "summary.json"
-SECOND_REQUEST = "complete request"
 _FORMAT = 1
-# λFS's branch writes each line of the operations' files to this one too
-_ALL_SAMPLES = "ALL_OPS.dat"
-# Name of the utility's file: the operation. λFS's branch has a file for each request, HopsFS's for each operation
-_OPERATIONS = {
-    **dict.fromkeys(("getBlockLocations", "READ"), "read"),
-    **dict.fromkeys(("getFileInfo", "STAT FILE", "STAT DIR"), "stat"),
-    **dict.fromkeys(("getListing", "LS FILE", "LS DIR"), "list"),
-    **dict.fromkeys(("mkdirs", "MKDIR"), "mkdir"),
-    "CREATE FILE": "create",
-    "create": "create request",
-    "complete": SECOND_REQUEST,
-}
-_SAMPLE_LINES = re.compile(rb"(?:-?\d+,-?\d+\r?\n)*")
-# Other numbers are the result of a step of a VM's clock
-_LATENCY = re.compile(rb"\d{1,9}\r?")
-_BLOCK_BYTES = 16_384
+# The number of samples that were proven complete. Summaries of release 0.10.0 lack this part
+_PROVEN = "sample_count"
 _SHOWN_FILES = 3
-
-
-class _IncompleteError(Exception):
-    """Names a file that a part needs, and what is wrong with it."""
 
 
 class Summary:
     """The parts that a run's summary.json has. The others are reduced when they are first used."""
 
-    def __init__(self, folder: Path, manifest: Mapping[str, Any], expressions: Mapping[str, str]) -> None:
+    def __init__(
+        self,
+        folder: Path,
+        manifest: Mapping[str, Any],
+        expressions: Mapping[str, str],
+        reported: Callable[[], Mapping[str, int]],
+    ) -> None:
         """Read the file, if the run has one.
 
         Args:
             expressions: the regular expression of each metric.
+            reported: returns the `reported_samples` of its experiment.
 
         Raises:
             ExperimentError: it is damaged, or belongs to another run.
@@ -76,7 +63,8 @@ class Summary:
         self._stored = _read(self.file, self._outcome_checksum)
         self._parts: dict[str, Any] = dict(self._stored.get("parts", {}))
         self._gaps: dict[str, str] = {}
-        self._expressions = expressions
+        self._has_unproven_latencies = "latencies" in self._parts and _PROVEN not in self._parts
+        self._expressions, self._reported = expressions, reported
         self._counters = {one["sha256"]: one for one in self._parts.get("metrics", [])}
 
     @property
@@ -96,6 +84,8 @@ class Summary:
 
     def latencies(self) -> dict[str, Counter[int]] | None:
         """For each operation, how often each latency in milliseconds occurred."""
+        if self._has_unproven_latencies:
+            self._check_unproven_latencies()
         part = self._part("latencies", self._reduce_latencies) if self._is_workload else {}
         return None if part is None else {name: Counter(dict(counts)) for name, counts in part.items()}
 
@@ -117,7 +107,7 @@ class Summary:
         return sorted(set(self._gaps.values()))
 
     def new_content(self, operations: Mapping[str, int]) -> bytes | None:
-        """The content of the file for a valid run with these counts; None if no part can be added to it."""
+        """The content of the file for a valid run with these counts; None if no part is new."""
         self.missing()
         if self._manifest["labels"].get("repetition"):
             self.counters()
@@ -135,72 +125,67 @@ class Summary:
         if name not in self._parts and name not in self._gaps:
             try:
                 self._parts[name] = reduce()
-            except _IncompleteError as error:
+            except IncompleteError as error:
                 self._gaps[name] = str(error)
             except OSError as error:
                 self._gaps[name] = f"{Path(error.filename or self._folder).name} cannot be read ({error.strerror})"
-        return self._parts.get(name)
+        return None if name in self._gaps else self._parts[name]
 
-    def _leader_log(self) -> Path:
+    def _check_leader_log(self) -> None:
         if not (file := self._folder / LEADER_LOG).exists():
-            raise _IncompleteError(f"{LEADER_LOG} is missing")
-        return file
+            raise IncompleteError(f"{LEADER_LOG} is missing")
+        if COLLECTED in self._manifest:
+            check_files([file], self._manifest[COLLECTED]["logs_sha256"][:1], "logs")
 
     def _reduce_trials(self) -> list[dict[str, Any]]:
-        # A row that was cut would be read with other columns
-        lines = (line for line in lines_of(self._leader_log()) if line.endswith("\n"))
-        trials = read_trials(lines)[int(self._plan.get("warmup_trials", 0)) :]
+        self._check_leader_log()
+        trials = measured_trials(self._folder, int(self._plan.get("warmup_trials", 0)))
         printed = self._manifest["outcome"].get("throughput") or []
         same = sum(
             math.isclose(trial.throughput, number, rel_tol=1e-3, abs_tol=0.01)
             for trial, number in zip(trials, printed, strict=False)
         )
         if self._plan.get("done") and (not trials or same < len(printed)):
-            raise _IncompleteError(f"{LEADER_LOG} lacks the results of this run")
+            raise IncompleteError(f"{LEADER_LOG} lacks the results of this run")
         return [asdict(trial) for trial in trials]
 
     def _reduce_load(self) -> list[tuple[float, ...]]:
         if self._plan.get("done"):
-            self._leader_log()
+            self._check_leader_log()
             files, vms = log_files(self._folder), self._plan.get("followers", 0) + 1
             if len(files) != vms:
-                raise _IncompleteError(f"it has the logs of {len(files)} VMs instead of {vms}")
+                raise IncompleteError(f"it has the logs of {len(files)} VMs instead of {vms}")
             if cut := [file.name for file in files if not has_workload_end(file)]:
-                raise _IncompleteError(f"the end of the workload is missing from {abridged(cut, _SHOWN_FILES)}")
+                raise IncompleteError(f"the end of the workload is missing from {abridged(cut, _SHOWN_FILES)}")
+        if COLLECTED in self._manifest:
+            check_files(log_files(self._folder), self._manifest[COLLECTED]["logs_sha256"], "logs")
         return [astuple(second) for second in load_of_run(self._folder)]
 
     def _reduce_latencies(self) -> dict[str, list[tuple[int, int]]]:
-        entries = sorted(self._folder.glob(f"{SAMPLES}/*/*"))
-        files = [entry for entry in entries if entry.suffix == ".txt"]
-        if packed := [one.name for one in entries if one.stem.endswith(".txt") and one.with_suffix("") not in files]:
-            raise _IncompleteError(f"{abridged(packed, _SHOWN_FILES)} in {SAMPLES} must be unpacked")
-        if self._plan.get("done") and not files:
-            raise _IncompleteError(f"the samples in {SAMPLES} are missing")
-        found: dict[str, Counter[int]] = {}
-        for file in files:
-            if counts := _count_samples(file):
-                found.setdefault(_OPERATIONS.get(file.stem, file.stem.lower()), Counter()).update(counts)
-        size = sum(file.stat().st_size for file in files)
-        if any(one.name == _ALL_SAMPLES and one.stat().st_size != size for one in entries):
-            raise _IncompleteError(f"the operations' files in {SAMPLES} do not add up to {_ALL_SAMPLES}")
-        total, reported = sum(counts.total() for counts in found.values()), reported_samples(self._folder)
-        if total < reported:
-            raise _IncompleteError(f"{SAMPLES} has {total:,} of the {reported:,} samples that a table counted")
-        return {name: sorted(counts.items()) for name, counts in found.items()}
+        return self._proven(read_samples(self._folder))
 
+    def _proven(self, samples: Samples) -> dict[str, list[tuple[int, int]]]:
+        check_samples(self._folder, self._manifest, samples)
+        reported = 0 if COLLECTED in self._manifest else self._reported().get(self._folder.name, 0)
+        if samples.total < reported:
+            raise IncompleteError(f"{SAMPLES} has {samples.total:,} of the {reported:,} samples that a table counted")
+        self._parts[_PROVEN] = samples.total
+        return {name: sorted(counts.items()) for name, counts in samples.histograms.items()}
 
-def _count_samples(file: Path) -> Counter[int]:
-    """Count the latencies in a file of millions of lines `start,latency`."""
-    texts: Counter[bytes] = Counter()
-    with file.open("rb") as stream:
-        while block := stream.read(_BLOCK_BYTES) + stream.readline(_BLOCK_BYTES):
-            if not _SAMPLE_LINES.fullmatch(block):
-                raise _IncompleteError(f"{file.name} in {SAMPLES} is damaged")
-            texts.update(block.replace(b"\n", b",").split(b",")[1::2])
-    counts: Counter[int] = Counter()
-    for text in filter(_LATENCY.fullmatch, texts):
-        counts[int(text)] += texts[text]
-    return counts
+    def _check_unproven_latencies(self) -> None:
+        """Release 0.10.0 reduced whatever samples it found. Replace its part if the run has more, or else reject it."""
+        self._has_unproven_latencies = False
+        stored = sum(times for counts in self._parts["latencies"].values() for _latency, times in counts)
+        found = 0
+        try:
+            found = (samples := read_samples(self._folder)).total
+            latencies = self._proven(samples)
+        except (IncompleteError, OSError):
+            if stored < max(found, least_samples(self._folder, self._manifest, self.operations or {})):
+                self._gaps["latencies"] = f"{SUMMARY} has only a part of the samples, and {SAMPLES} is incomplete"
+        else:
+            if found > stored:
+                self._parts["latencies"] = latencies
 
 
 def _checksum(value: Any) -> str:

@@ -244,7 +244,7 @@ def test_a_run_is_reduced_once_and_its_progress_line_reads_no_raw_file(earlier, 
     arguments, before = {"folder": str(earlier)}, files(earlier)
     assert (run(_experiment_summaries, arguments, check=True)["changed"], files(earlier)) == (True, before)
     assert run(_experiment_summaries, arguments)["changed"]
-    for reader in ("_count_samples", "lines_of", "load_of_run", "has_workload_end"):
+    for reader in ("read_samples", "measured_trials", "load_of_run", "has_workload_end"):
         monkeypatch.delattr(summary, reader)
     assert not run(_experiment_summaries, arguments)["changed"]
     definition = read_definition(earlier)
