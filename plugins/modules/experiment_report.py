@@ -10,13 +10,15 @@ version_added: 0.2.0
 short_description: Draw the results of experiments
 description:
   - Writes a table with a row for each run that has a result, a manifest from which the experiments can be repeated, and
-    a figure of throughput, latency and cost.
+    a figure of throughput, latency, cost and the experiments' metrics.
   - C(ratios.txt) and C(ratios.csv) compare each system or build with its baseline, and with the λFS paper.
   - For runs of the Spotify workload, it also writes C(latency) and C(timeline), each as CSV, SVG and PNG.
+  - For single operations with unbiased samples, it writes C(distribution) in these formats.
   - C(panels/) has each panel of the figures as a PDF of one column's width, and C(*-caption.txt) their captions.
   - Without O(prices), an experiment has those of its last report.
   - The same results produce identical files. It replaces only the files of an earlier report.
-  - If that report has numbers that the new one lacks, it is first copied to a numbered directory in C(earlier/).
+  - If that report has numbers that the new one lacks, or an edited file, it is first copied to a numbered directory in
+    C(earlier/). An edited caption stays in place until the results change it.
   - A run without a C(summary.json) gets one, if its directory is writable.
   - Without matplotlib, it writes the table and the manifest, and reports what to install.
 author:

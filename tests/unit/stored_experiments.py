@@ -49,5 +49,4 @@ def column(directory: Path, name: str) -> list[str]:
 
 def without_figures(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let reports have only their tables."""
-    for name in ("files_of", "workload_images"):
-        monkeypatch.setattr(report_files, name, lambda _rows: {})
+    monkeypatch.setattr(report_files, "_figures", lambda _rows: {})

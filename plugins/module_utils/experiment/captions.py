@@ -15,10 +15,10 @@ from ..benchmark.config import LAMBDAFS
 from ..benchmark.cpu_use import SATURATED_PERCENT, TIERS
 from ..benchmark.plan import BENCHMARKS
 from ..benchmark.rate_limiter import UNTHROTTLED
-from .axis import CONCURRENCY, LIMIT, NAMENODE_MEMORY, TOTAL_LIMIT, value_text
+from .axis import CONCURRENCY, LIMIT, NAMENODE_MEMORY, TOTAL_LIMIT, label_of, value_text
 from .earlier_formats import UNKNOWN
 from .file import CREATING_FILES, MEASURED, PLATFORMS, ExperimentError
-from .report import Row, grouped, size_of
+from .report import Row, Series, grouped, metric_names, size_of
 from .saturation import (
     NOT_SATURATED,
     QUEUE_LIMIT,
@@ -28,11 +28,12 @@ from .saturation import (
     measures_clients,
     saturated_tiers,
 )
-from .setup import NAMENODE_VCPUS, PLACEMENT
+from .setup import MIX, NAMENODE_VCPUS, OPERATIONS, PAPER_MIX, PLACEMENT, RATE, SECONDS, THREADS, mix_name
 from .tuning import UNLABELED
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
 OPERATION_NAMES = {name: BENCHMARKS[name].title or name for name in MEASURED}
+_SIZES = {"clients": "client VMs", "namenodes": "NameNodes"}
 
 
 def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
@@ -43,15 +44,25 @@ def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) 
     return ", ".join(filter(None, (*parts, mode_name(row, among), *_setting_names(row, among), row.testbed)))
 
 
+def series_names(rows: Sequence[Row]) -> dict[Series, str]:
+    """The name of each series."""
+    firsts = [runs[0] for runs in grouped(rows, Row.series)]
+    several = len({row.experiment for row in firsts}) > 1
+    return {row.series(): plain_series_name(row, with_experiment=several, among=firsts) for row in firsts}
+
+
+def axis_name(rows: Sequence[Row]) -> str:
+    """What the points of these rows differ in."""
+    return _SIZES.get(size_of(rows)) or label_of(rows[0].axis)
+
+
 def renamed(rows: Sequence[Row], names: Mapping[str, str]) -> list[Row]:
     """The rows with new names for some series. `names` has them by the usual names, in which λ may be spelled out.
 
     Raises:
         ExperimentError: a series does not exist, or its new name is empty or not unique.
     """
-    several = len({row.experiment for row in rows}) > 1
-    series = {row.series(): row for row in rows}
-    usual = {key: plain_series_name(row, with_experiment=several, among=rows) for key, row in series.items()}
+    usual = series_names(rows)
     given = dict.fromkeys(usual.values(), "")
     for old, new in names.items():
         matches = [old] if old in given else [name for name in given if _as_typed(name) == _as_typed(old)]
@@ -138,6 +149,37 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled."
 
 
+def load_text(rows: Sequence[Row]) -> str:
+    """A sentence with what the clients did. Operations with the same load share a clause."""
+    operations: dict[str, list[str]] = {}
+    for own in grouped(rows, attrgetter("operation")):
+        operations.setdefault(_load_clause(own), []).append(OPERATION_NAMES[own[0].operation])
+    several = len(operations) > 1
+    clauses = [clause + f" ({', '.join(names)})" * several for clause, names in operations.items() if clause]
+    return f"Load: {'; '.join(clauses)}." if clauses else ""
+
+
+def _load_clause(rows: Sequence[Row]) -> str:
+    def span(aspect: str) -> str:
+        return _span(float(row.setup.load.get(aspect) or 0) for row in rows)
+
+    if not span(THREADS):
+        return ""
+    vms = _span(row.clients + 1 for row in rows)
+    threads = f"{span(THREADS)} client thread{'s' * (span(THREADS) != '1')} on {vms} VM{'s' * (vms != '1')}"
+    if MIX not in rows[0].setup.load:
+        return f"{threads}, {span(OPERATIONS)} operations per thread and trial"
+    mixes = " or ".join(dict.fromkeys(str(row.setup.load[MIX]) for row in rows))
+    return f"{threads}, {mixes}, for {span(SECONDS)} s at a base rate of {span(RATE)} operations/s"
+
+
+def workload_name(rows: Sequence[Row]) -> str:
+    """What to call the mixed workload of these runs. Only the paper's mix is that of Spotify."""
+    return (
+        "Spotify workload" if {row.setup.load.get(MIX) for row in rows} == {mix_name(PAPER_MIX)} else "mixed workload"
+    )
+
+
 def _load_notes(rows: Sequence[Row]) -> Iterator[str]:
     """A note for each variant whose clients did something else than the baseline's."""
     differences: dict[str, dict[str, None]] = {}
@@ -163,17 +205,24 @@ def throughput_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 def bottleneck_notes(rows: Sequence[Row]) -> Iterator[str]:
     """For a caption: the points at which a tier was saturated, a deployment was at its limit, or requests queued."""
-    size, several = size_of(rows), len({row.experiment for row in rows}) > 1
-    found: dict[str, list[str]] = {
-        f"Saturated, at {SATURATED_PERCENT}% CPU or more": [],
-        "At their limit": [],
-        f"Points {QUEUE_LIMIT}": [],
+    size, names = size_of(rows), series_names(rows)
+    found: dict[str, dict[tuple[str, str], list[str]]] = {
+        f"Saturated, at {SATURATED_PERCENT}% CPU or more": {},
+        "At their limit": {},
+        f"Points {QUEUE_LIMIT}": {},
     }
     for series in grouped(rows, Row.series):
-        name = plain_series_name(series[0], with_experiment=several, among=rows)
+        name = names[series[0].series()]
         for parts, finding_of in zip(found.values(), (_saturated, _limited, _queued), strict=True):
-            parts += [f"{finding} of {name} ({places})" for finding, places in _places(series, size, finding_of)]
-    yield from (f"{title}: {'; '.join(parts)}." for title, parts in found.items() if parts)
+            for finding in _places(series, size, finding_of):
+                parts.setdefault(finding, []).append(name)
+    for title, parts in found.items():
+        clauses = [
+            f"{finding} of {'every series' if len(own) == len(names) > 1 else ' and '.join(own)} ({places})"
+            for (finding, places), own in parts.items()
+        ]
+        if clauses:
+            yield f"{title}: {'; '.join(clauses)}."
 
 
 def _saturated(runs: Sequence[Row]) -> str:
@@ -238,7 +287,7 @@ def _vcpus(rows: Sequence[Row], *, is_by_load: bool) -> str:
 
 def _span(values: Iterable[float | None]) -> str:
     known = sorted(filter(None, values))
-    return " to ".join(dict.fromkeys(f"{one:g}" for one in known[:1] + known[-1:]))
+    return " to ".join(dict.fromkeys(f"{one:,.10g}" for one in known[:1] + known[-1:]))
 
 
 def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
@@ -275,3 +324,32 @@ def latency_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "The mean latency of a single operation is client threads divided by throughput."
     if "random_workload" in operations:
         yield "The mixed workload's latencies are sampled in whole milliseconds."
+
+
+def percentile_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """Yield a note for the runs of single operations that lack percentiles."""
+    single = [row for row in rows if row.operation != "random_workload"]
+    lacking: dict[str, dict[str, None]] = {}
+    for own in grouped(single, attrgetter("system", "operation")):
+        if count := sum(row.latency_p99_ms is None for row in own):
+            share = f" in {count} of {len(own)} runs" if count < len(own) else ""
+            lacking.setdefault(SYSTEM_NAMES[own[0].system], {})[OPERATION_NAMES[own[0].operation] + share] = None
+    if any(row.latency_p99_ms is not None for row in single):
+        yield "Percentiles are of one sample for each operation; λFS's client counts whole milliseconds."
+    if lacking:
+        places = " and ".join(f"{system} ({', '.join(operations)})" for system, operations in lacking.items())
+        yield f"Without one sample for each operation, there are no percentiles for {places}."
+
+
+def metric_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """Yield a note for each metric that some series lack, with the causes."""
+    names = series_names(rows)
+    for metric in metric_names(rows):
+        series: dict[str, list[str]] = {}
+        for own in grouped(rows, Row.series):
+            causes = Counter(row.result.metric_gaps.get(metric) for row in own if row.result)
+            for cause, count in causes.items():
+                share = f" in {count} of {len(own)} runs" if count < len(own) else ""
+                if cause:
+                    series.setdefault(cause, []).append(names[own[0].series()] + share)
+        yield from (f"{metric} is empty for {' and '.join(own)}: {cause}." for cause, own in series.items())

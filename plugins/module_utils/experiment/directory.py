@@ -7,7 +7,8 @@ from __future__ import annotations
 import csv
 import io
 import json
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -15,7 +16,10 @@ from typing import Any
 from ..common.advice import file_advice
 from ..common.repeated_keys import repeated_key_problems
 from ..common.replacement import replace_file
-from .file import ExperimentError
+from .axis import DEPLOYMENTS
+from .file import MEASURED, PLATFORMS, ExperimentError, setting_defaults
+from .metrics import METRICS, metric_problems
+from .shapes import Shape, shape_problems
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -24,8 +28,20 @@ EARLIER = "earlier"
 # A report and each run have a manifest
 MANIFEST = "manifest.json"
 TABLE, LATENCY_TABLE, TIMELINE_TABLE = "results.csv", "latency.csv", "timeline.csv"
+DISTRIBUTION_TABLE = "distribution.csv"
+# A cell of a table that is a number
+NUMBER = re.compile(r"-?[0-9]+(\.[0-9]+)?([eE][-+]?[0-9]{1,3})?")
 # The keys that every release has stored in a definition
 _DEFINITION_KEYS = ("name", "systems", "clients", "repetitions", "operations", "deployment")
+_NUMBERS: Shape = [int]
+_PRICES: Shape = ({"instances": {str: float}, "volumes": {str: float}, str: float}, str, type(None))
+_REPORT: Shape = {
+    "experiments": [{"prices": _PRICES, "missing": {str: str}}],
+    "prices": _PRICES,
+    "panels": [str],
+    "files": [str],
+    "checksums": {str: str},
+}
 
 
 def is_kept_report(folder: Path) -> bool:
@@ -75,14 +91,51 @@ def _checked(definition: Any, file: Path) -> dict[str, Any]:
         if isinstance(label, list | dict):
             raise ExperimentError([f"The label of build {name} in {file} is {label}, expected a name: correct it"])
         build["label"] = label if isinstance(label, str) else "" if label is None else json.dumps(label)
+    problems = list(shape_problems(definition, _definition_shape())) or list(_value_problems(definition))
+    if problems := [f"{one}: correct it" for one in problems] or list(metric_problems(definition.get(METRICS, {}))):
+        raise ExperimentError([f"{file}: {problem}" for problem in problems])
     return dict(definition)
 
 
+def _definition_shape() -> Shape:
+    # A number in an experiment's file may have been in quotes
+    settings = {name: dict if isinstance(one, dict) else (float, str, bool) for name, one in setting_defaults().items()}
+    parts = {"libraries": {str: str}, "shaded": [str], "namenode_images": [str]}
+    return {
+        **dict.fromkeys(("repetitions", "warmups", "hopsfs_namenodes", "paper_figure"), int),
+        **dict.fromkeys(("clients", DEPLOYMENTS), _NUMBERS),
+        "name": str,
+        "systems": [str],
+        "axis": {str: [(float, str, bool)]},
+        "operations": {str: settings},
+        "variants": {str: {"settings": settings, "properties": dict}},
+        "deployment": {"tuning": dict, "properties": dict},
+        "builds": {str: {"parts": parts}},
+        "deployed": {str: str},
+        "variant_builds": {str: {str: str}},
+    }
+
+
+def _value_problems(definition: Mapping[str, Any]) -> Iterator[str]:
+    for key, known in {"systems": PLATFORMS, "operations": MEASURED}.items():
+        yield from (
+            f"{key} has {name!r}, expected {' or '.join(known)}" for name in definition[key] if name not in known
+        )
+    if len(definition.get("axis", {})) > 1:
+        yield f"axis has {', '.join(definition['axis'])}, expected one setting"
+
+
 def stored_manifest(directory: Path) -> dict[str, Any]:
-    """The manifest of the report in a directory; empty if there is none."""
+    """The manifest of the report in a directory; empty if there is none.
+
+    Raises:
+        ExperimentError: a value in it has a wrong type.
+    """
     with suppress(OSError, ValueError, TypeError, KeyError):
         found: dict[str, Any] = json.loads((directory / MANIFEST).read_text(encoding="utf-8-sig"))
         if all("name" in experiment["definition"] for experiment in found["experiments"]):
+            if problems := list(shape_problems(found, _REPORT)):
+                raise ExperimentError([f"{directory / MANIFEST}: {problem}: correct it" for problem in problems])
             return found
     return {}
 

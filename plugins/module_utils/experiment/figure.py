@@ -1,22 +1,23 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The figure of experiments: throughput, latency and cost of each operation, λFS beside HopsFS."""
+"""The figure of experiments: throughput, latency, cost and metrics of each operation, λFS beside HopsFS."""
 
 from __future__ import annotations
 
 import io
+import math
 import textwrap
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from itertools import cycle, product
+from functools import partial
+from itertools import accumulate
 from operator import attrgetter
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
 try:
-    import matplotlib as mpl
     from matplotlib import style as styles
-    from matplotlib.colors import to_hex
     from matplotlib.figure import Figure
     from matplotlib.lines import Line2D
     from matplotlib.ticker import LogLocator, MaxNLocator, NullLocator
@@ -33,47 +34,50 @@ from .captions import (
     caveats_of,
     condition_notes,
     latency_notes,
+    load_text,
+    metric_notes,
     missing_notes,
-    plain_series_name,
+    percentile_notes,
+    series_names,
     throughput_notes,
     warning_of,
 )
-from .panel import Panel, lay_out, panel_files, style_handles
+from .looks import Look, looks_of
+from .panel import Columns, Panel, lay_out, panel_files, style_handles
 from .paper import paper_notes
-from .report import Row, grouped, places_of, size_of, values_of
+from .report import Row, Series, grouped, metric_names, places_of, size_of, values_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-# Experiment, system, build, OpenWhisk's mode, settings and testbed; without the last four, it stands for all
-Series = tuple[str, ...]
-Columns = Mapping[str, tuple[Any, Any, str]]
-
 SYSTEM_NAMES, OPERATION_NAMES = captions.SYSTEM_NAMES, captions.OPERATION_NAMES
-# By Okabe and Ito, whom colour-blind readers can follow; as many markers as have no factor in common with them
-COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#000000")
-MARKERS = ("o", "s", "^", "D", "v", "P", "X", "*")
-# Column of the table: its line, how its markers are filled, and its name in the legend
-MEAN: Columns = {"latency_mean_ms": ("solid", "full", "mean latency")}
 OFFERED: Columns = {
     "throughput_ops_per_s": ("solid", "full", "completed"),
     "offered_ops_per_s": ("dotted", "none", "offered"),
 }
-PANELS: Mapping[str, Columns] = {
-    "operations per second": {"throughput_ops_per_s": ("solid", "full", "")},
-    "mean latency (ms)": MEAN,
-    "US$ per million operations\nall servers, AWS's prices": {"usd_per_million_ops": ("solid", "full", "")},
-    "US$ per million operations\nNameNodes only, upstream's prices": {
-        "lifetime_usd_per_million_ops": ("solid", "full", "per lifetime"),
-        "use_usd_per_million_ops": ("dashed", "none", "per use, at most"),
-    },
+# By the name in its file: a panel's label, and its columns
+_PANELS: Mapping[str, tuple[str, Columns]] = {
+    "throughput": ("operations per second", OFFERED),
+    "latency": ("mean latency (ms)", {"latency_mean_ms": ("solid", "full", "")}),
+    "percentiles": (
+        "latency (ms)",
+        {"latency_p99_ms": ("solid", "full", "p99"), "latency_p50_ms": ("dashed", "none", "median")},
+    ),
+    "cost": ("US$ per million operations\nall servers, AWS's prices", {"usd_per_million_ops": ("solid", "full", "")}),
+    "namenode-cost": (
+        "US$ per million operations\nNameNodes only, upstream's prices",
+        {
+            "lifetime_usd_per_million_ops": ("solid", "full", "per lifetime"),
+            "use_usd_per_million_ops": ("dashed", "none", "per use, at most"),
+        },
+    ),
 }
-_PANEL_NAMES = ("throughput", "latency", "cost", "namenode-cost")
 # Column of the table that the horizontal axis may have, and its name there
 SIZES = {"clients": "client VMs, excluding the driver", "namenodes": "NameNode deployments (HopsFS: VMs)"}
 # A linear axis shows no difference between values that lie further apart
 FACTOR_OF_LOGARITHM = 30
 _MAX_TICKS = 10
+_PANELS_IN_A_ROW = 4
 _CAPTION_COLUMNS_PER_INCH = 13.5
 _LEGEND_COLUMNS_PER_INCH = 11
 _CAPTION_LINE_INCHES = 0.135
@@ -102,13 +106,6 @@ def own_style() -> AbstractContextManager[None]:
     return styles.context(STYLE, after_reset=True)
 
 
-def colours_for(count: int) -> list[str]:
-    """A different colour for each series."""
-    if count <= len(COLOURS):
-        return list(COLOURS[:count])
-    return [to_hex(mpl.colormaps["turbo"](number / (count - 1))) for number in range(count)]
-
-
 def images_of(rows: Sequence[Row]) -> dict[str, bytes]:
     """The figure by its format, svg and png; none if `figure_problem` reports a problem."""
     return render(lambda: figure_of(rows))
@@ -133,7 +130,7 @@ def files_of(rows: Sequence[Row]) -> dict[str, bytes]:
     if not HAS_MATPLOTLIB:
         return {}
     with own_style():
-        panels = panel_files([panel for line in _panels(rows) for panel in line if panel])
+        panels = panel_files([panel for line in _panels(rows) for panel in line.values()])
     return {
         **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
         "figure-caption.txt": caption_text(rows, _summary(rows), _notes(rows)),
@@ -142,18 +139,59 @@ def files_of(rows: Sequence[Row]) -> dict[str, bytes]:
 
 
 def figure_of(rows: Sequence[Row]) -> Figure:
-    """The figure: a line of panels for each operation, or one for all where there is one size."""
+    """The figure: panels for each operation, or for all of them if there is one point."""
     lines = _panels(rows)
-    places = [place for place in range(len(PANELS)) if any(line[place] for line in lines)]
-    figure = Figure(figsize=(max(3.5 * len(places), 9), 2.9 * len(lines) + 1.4), layout="constrained")
-    grid = figure.add_gridspec(len(lines), len(places))
-    for (top, line), (left, place) in product(enumerate(lines), enumerate(places)):
-        if panel := line[place]:
-            add_panel(figure.add_subplot(grid[top, left]), panel)
-    add_heading(figure, list(_handles(rows).values()), rows)
+    names = [name for name in _kinds(rows) if any(name in line for line in lines)]
+    if not _needs_mean(rows):
+        names.remove("latency")
+    if {"cost", "namenode-cost"} <= {*names}:
+        names.remove("namenode-cost")
+    height = math.ceil(len(names) / _PANELS_IN_A_ROW)
+    width = math.ceil(len(names) / height)
+    figure = Figure(figsize=(max(3.5 * width, 9), 2.9 * height * len(lines) + 1.4), layout="constrained")
+    grid = figure.add_gridspec(height * len(lines), width)
+    for top, line in enumerate(lines):
+        for number, name in enumerate(names):
+            if name in line:
+                add_panel(figure.add_subplot(grid[top * height + number // width, number % width]), line[name])
+    add_heading(figure, list(series_handles(rows).values()), rows)
     add_caption(figure, rows, _summary(rows), _notes(rows))
     lay_out(figure)
     return figure
+
+
+def grid_files(
+    name: str,
+    panels: Sequence[Panel],
+    rows: Sequence[Row],
+    summary: str,
+    notes: Sequence[str],
+    *,
+    is_stack: bool = False,
+) -> dict[str, bytes]:
+    """A figure of these panels, its caption and each panel, by path; none without a panel.
+
+    A stack has wide panels below each other. It shows only the first panel of a cost.
+    """
+    if not panels:
+        return {}
+    costs = [panel for panel in panels if panel.name[-1].endswith("cost")]
+    shown = [panel for panel in panels if panel not in costs[1:]]
+    width = 1 if is_stack else min(len(shown), _PANELS_IN_A_ROW)
+    height = math.ceil(len(shown) / width)
+
+    def build() -> Figure:
+        figure = Figure(figsize=(12 if is_stack else max(3.5 * width, 9), 2.6 * height + 1.4), layout="constrained")
+        for number, panel in enumerate(shown):
+            add_panel(figure.add_subplot(height, width, number + 1), panel)
+        handles = {handle.get_label(): handle for panel in shown for handle in panel.series}
+        add_heading(figure, list(handles.values()), rows)
+        add_caption(figure, rows, summary, notes)
+        lay_out(figure)
+        return figure
+
+    images = {f"{name}.{kind}": image for kind, image in render(build).items()}
+    return {**images, f"{name}-caption.txt": caption_text(rows, summary, notes), **panel_files(panels)}
 
 
 def add_panel(axes: Axes, panel: Panel) -> None:
@@ -164,53 +202,58 @@ def add_panel(axes: Axes, panel: Panel) -> None:
         style_legend(axes, panel.columns, panel.marker)
 
 
-def _handles(rows: Sequence[Row]) -> dict[Series, Line2D]:
-    """The legend's entry of each series."""
-    series: dict[Series, list[Row]] = {}
-    for row in rows:
-        series.setdefault(row.series(), []).append(row)
-    several = len({row.experiment for row in rows}) > 1
-    size = size_of(rows)
-    lines = {row.series() for row in rows if row.place(size) is None} if len(places_of(rows, size)) > 1 else set()
-    return {
-        one: Line2D(
-            [],
-            [],
-            color=colour,
-            marker="" if one in lines else marker,
-            label=series_name(own, with_experiment=several, among=rows),
+def series_handles(rows: Sequence[Row], *, has_markers: bool = True) -> dict[Series, Line2D]:
+    """The legend's entry of each series. One that spans the axis is a line without markers."""
+    size, looks, names = size_of(rows), looks_of(rows), series_names(rows)
+    has_axis = _has_axis(rows)
+    handles = {}
+    for runs in grouped(rows, Row.series):
+        series, is_line = runs[0].series(), has_axis and runs[0].place(size) is None
+        marker = looks[series].marker if has_markers and not is_line else ""
+        handles[series] = Line2D(
+            [], [], color=looks[series].color, marker=marker, label=with_caveats(names[series], runs)
         )
-        for (one, own), colour, marker in zip(series.items(), colours_for(len(series)), cycle(MARKERS))
-    }
+    return handles
 
 
-def _panels(rows: Sequence[Row]) -> list[list[Panel | None]]:
-    """The lines of the figure, each with an entry for each of PANELS; None for one without data."""
-    size, handles = size_of(rows), _handles(rows)
-    looks = {one: (str(handle.get_color()), str(handle.get_marker())) for one, handle in handles.items()}
-    operations = list(dict.fromkeys(row.operation for row in rows))
-    places = places_of(rows, size)
-    has_axis = len(places) > 1
+def _has_axis(rows: Sequence[Row]) -> bool:
+    """An experiment has it from its first run, so that its panels keep their names."""
+    return any(row.has_points for row in rows) or len(places_of(rows, size_of(rows))) > 1
 
-    def panel(operation: str, label: str, name: str) -> Panel | None:
-        own = [row for row in rows if operation in ("", row.operation)]
-        wanted = OFFERED if name == "throughput" else PANELS[label]
-        columns = {key: look for key, look in wanted.items() if any(getattr(row, key) is not None for row in own)}
-        shown = {row.series() for row in own if any(getattr(row, key) is not None for key in columns)}
 
-        def plot(axes: Axes) -> None:
-            draw(axes, own, columns, looks, [] if has_axis else operations, size, _words(places))
-            axes.set_ylabel(label)
-            if has_axis:
-                _label_sizes(axes, rows, size)
+def _needs_mean(rows: Sequence[Row]) -> bool:
+    """The mean latency of a single operation only mirrors its throughput, so percentiles replace it in the figure."""
+    return any(row.latency_p99_ms is None or row.operation == "random_workload" for row in rows)
 
-        title, series = OPERATION_NAMES.get(operation, ""), [handles[one] for one in handles if one in shown]
-        return Panel((title, name), title, plot, series, columns, "o") if columns else None
 
-    return [
-        [panel(operation, label, name) for label, name in zip(PANELS, _PANEL_NAMES, strict=True)]
-        for operation in (operations if has_axis else [""])
-    ]
+def _kinds(rows: Sequence[Row]) -> dict[str, tuple[str, Columns]]:
+    """_PANELS, and a panel for each metric."""
+    return {**_PANELS, **{f"metric-{name}": (name, {name: ("solid", "full", "")}) for name in metric_names(rows)}}
+
+
+def _panels(rows: Sequence[Row]) -> list[dict[str, Panel]]:
+    """For each operation, or for all of them if there is one point: the panels that have data, by their kind."""
+    size, looks, handles, has_axis = size_of(rows), looks_of(rows), series_handles(rows), _has_axis(rows)
+    categories = [] if has_axis else list(dict.fromkeys(row.operation for row in rows))
+    words = _words(places_of(rows, size))
+
+    def plot(axes: Axes, own: Sequence[Row], label: str, columns: Columns) -> None:
+        draw(axes, own, columns, looks, categories, size, words)
+        axes.set_ylabel(label)
+        if has_axis:
+            _label_sizes(axes, rows, size)
+
+    lines = []
+    for own in grouped(rows, attrgetter("operation")) if has_axis else [list(rows)]:
+        title, line = OPERATION_NAMES[own[0].operation] if has_axis else "", {}
+        for name, (label, wanted) in _kinds(rows).items():
+            columns = {key: look for key, look in wanted.items() if any(row.value(key) is not None for row in own)}
+            if shown := {row.series() for row in own if any(row.value(key) is not None for key in columns)}:
+                series = [handle for one, handle in handles.items() if one in shown]
+                draws = partial(plot, own=own, label=label, columns=columns)
+                line[name] = Panel((title, name), title, draws, series, columns, "o")
+        lines.append(line)
+    return lines
 
 
 def _words(places: Sequence[Any]) -> Sequence[Any]:
@@ -219,20 +262,23 @@ def _words(places: Sequence[Any]) -> Sequence[Any]:
 
 
 def _summary(rows: Sequence[Row]) -> str:
-    clients = {row.clients for row in rows}
-    load = f"; {SIZES['clients']}: {clients.pop()}" if len(clients) == 1 else ""
     repetitions = max(row.repetition for row in rows)
-    runs = f"means of up to {repetitions} runs, with minimum and maximum" if repetitions > 1 else "one run each"
-    return f"{runs}{load}"
+    return f"means of up to {repetitions} runs, with minimum and maximum" if repetitions > 1 else "one run each"
 
 
 def _notes(rows: Sequence[Row]) -> list[str]:
-    return [*throughput_notes(rows), *latency_notes(rows), *missing_notes(rows)]
+    return [
+        *throughput_notes(rows),
+        *(latency_notes(rows) if _needs_mean(rows) else ()),
+        *percentile_notes(rows),
+        *metric_notes(rows),
+        *missing_notes(rows),
+    ]
 
 
 def _caption(rows: Sequence[Row], summary: str, notes: Iterable[str]) -> list[str]:
-    """Its paragraphs: the experiments, then the runs' conditions and these notes, then differences from the paper."""
-    first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}"
+    """Its paragraphs: the experiments and their load, the runs' conditions and these notes, and the paper's setup."""
+    first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}. {load_text(rows)}".strip()
     return [first, " ".join([*condition_notes(rows), *bottleneck_notes(rows), *notes]), " ".join(paper_notes(rows))]
 
 
@@ -259,9 +305,9 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         return
     axes.set_xlabel(label_of(names.pop()))
     values = places_of(rows, size)
-    if _words(values):
+    if _words(values) or not values:
         axes.set_xticks(range(len(values)), list(map(value_text, values)))
-        axes.set_xlim(-0.5, len(values) - 0.5)
+        axes.set_xlim(-0.5, max(len(values), 1) - 0.5)
         return
     if values[0] > 0 and values[-1] / values[0] > FACTOR_OF_LOGARITHM:
         axes.set_xscale("log")
@@ -273,10 +319,9 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         axes.set_xticks(values)
 
 
-def series_name(rows: Sequence[Row], *, with_experiment: bool, among: Sequence[Row] = ()) -> str:
-    """The legend's name for the runs of one build of a system, `among` all rows, with their caveats."""
-    name, caveats = plain_series_name(rows[0], with_experiment=with_experiment, among=among), caveats_of(rows)
-    return f"{name} ({caveats})" if caveats else name
+def with_caveats(name: str, rows: Sequence[Row]) -> str:
+    """The legend's text for the runs of a series."""
+    return f"{name} ({caveats})" if (caveats := caveats_of(rows)) else name
 
 
 def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) -> None:
@@ -312,7 +357,7 @@ def draw(
     axes: Axes,
     rows: Sequence[Row],
     columns: Columns,
-    looks: Mapping[Series, tuple[str, str]],
+    looks: Mapping[Series, Look],
     operations: Sequence[str],
     size: str,
     words: Sequence[Any] = (),
@@ -322,15 +367,16 @@ def draw(
     Args:
         axes: where to.
         rows: of the table.
-        columns: as of PANELS.
-        looks: colour and marker of each series.
+        columns: those to draw.
+        looks: of each series.
         operations: the categories of the horizontal axis; none if it shows the sizes.
         size: the column on the horizontal axis.
         words: the values of that column, if they are categories.
     """
     drawn: list[float] = []
-    for number, (series, (colour, marker)) in enumerate(looks.items()):
-        own = [row for row in rows if row.series()[: len(series)] == series]
+    by_series = {runs[0].series(): runs for runs in grouped(rows, Row.series)}
+    for number, (series, look) in enumerate(looks.items()):
+        own = by_series.get(series, [])
         shift = (number - (len(looks) - 1) / 2) * 0.6 / len(looks)
         for column, (style, fill, _name) in columns.items():
             points = {
@@ -341,8 +387,8 @@ def draw(
             if not points:
                 continue
             if flat := points.pop(None, None):
-                axes.axhline(fmean(flat), color=colour, linestyle=style, gid=f"{series[1]}-{column}")
-                axes.axhspan(min(flat), max(flat), color=colour, alpha=0.15, linewidth=0)
+                axes.axhline(fmean(flat), color=look.color, linestyle=style, gid=f"{series[1]}-{column}")
+                axes.axhspan(min(flat), max(flat), color=look.color, alpha=0.15, linewidth=0)
                 drawn.append(fmean(flat))
                 continue
             places = sorted(points)
@@ -356,8 +402,8 @@ def draw(
                 places,
                 means,
                 yerr=spread if any(map(any, spread)) else None,  # their ends would show in hollow markers
-                color=colour,
-                marker=marker,
+                color=look.color,
+                marker=look.marker,
                 linestyle="none" if operations or words else style,
                 capsize=2,
                 fillstyle=fill,
@@ -383,7 +429,7 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
         axes.yaxis.set_major_formatter("{x:,.15g}")
         axes.yaxis.set_minor_locator(NullLocator())
     else:
-        axes.set_ylim(0, axes.dataLim.y1 * 1.05)
+        axes.set_ylim(min(axes.dataLim.y0, 0) * 1.05, max(axes.dataLim.y1, 0) * 1.05 or 1)
     if operations:
         axes.set_xticks(
             range(len(operations)), [OPERATION_NAMES.get(name, name).replace(" ", "\n") for name in operations]
@@ -391,3 +437,14 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
         axes.set_xlim(-0.5, len(operations) - 0.5)
     else:
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))
+
+
+def draw_distribution(axes: Axes, counts: Counter[Any], color: str, style: str, gid: str) -> None:
+    """Add the cumulative distribution of latencies to a panel."""
+    latencies, total = sorted(counts), counts.total()
+    shares = [count / total for count in accumulate(counts[latency] for latency in latencies)]
+    axes.step(latencies[:1] + latencies, [0, *shares], where="post", color=color, ls=style, gid=gid)
+    axes.set_xscale("symlog", linthresh=1, linscale=0.3)  # the utility counts whole milliseconds, including 0
+    axes.xaxis.set_major_formatter("{x:g}")
+    limits = axes.dataLim.x0 / 1.5, max(axes.dataLim.x1, 1) * 1.5
+    axes.set(xlim=limits, ylim=(0, 1.02), xlabel="latency (ms)", ylabel="cumulative share")

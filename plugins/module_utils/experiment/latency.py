@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping
+from typing import Any
 
 from ..benchmark.latency import PERCENTILES, corrected_latencies, percentiles
 from .results import Result
@@ -25,8 +26,26 @@ def latency_of(result: Result, throughput: float, operations: float) -> dict[str
     threads = (labels["clients"] + (not is_driver_idle)) * int(labels["settings"]["threads"])
     # Each thread starts an operation when its previous one returns
     mean = {"mean": round(1000 * threads / throughput, 4)}
-    corrected = corrected_latencies(result.outcome, labels["system"], labels["benchmark"], round(operations))
-    return mean | {name: value for name, value in corrected.get("latency_ms", {}).items() if name in PERCENTILES}
+    latency = _corrected(result, operations).get("latency_ms") or {}
+    return mean | {name: value for name, value in latency.items() if name in PERCENTILES}
+
+
+def latency_counts(result: Result, operations: float) -> Counter[float]:
+    """How often each latency occurred in a run of a single operation; empty unless its samples are unbiased."""
+    if result.manifest["labels"]["benchmark"] == "random_workload":
+        return Counter()
+    outcome = _corrected(result, operations)
+    counts = Counter({float(value): count for value, count in (outcome.get("latency_counts") or {}).items()})
+    latency = outcome.get("latency_ms") or {}
+    return counts if "p99" in latency and counts.total() == latency["count"] else Counter()
+
+
+def _corrected(result: Result, operations: float) -> dict[str, Any]:
+    labels = result.manifest["labels"]
+    return {
+        **result.outcome,
+        **corrected_latencies(result.outcome, labels["system"], labels["benchmark"], round(operations)),
+    }
 
 
 def _of_workload(by_operation: Mapping[str, Counter[int]]) -> dict[str, float]:

@@ -11,15 +11,16 @@ from typing import Any
 from .file import ExperimentError
 from .metrics import METRICS
 from .report import Row
+from .tables import FACTORS
 
 
 def check_metric_columns(definition: Mapping[str, Any], file_name: str) -> None:
     """Check the names of a definition's metrics.
 
     Raises:
-        ExperimentError: one is the name of a field of a row.
+        ExperimentError: one is the name of another column.
     """
-    reserved = {column.name for column in fields(Row)}
+    reserved = {*(column.name for column in fields(Row) if column.compare), *FACTORS}
     problems = [
         f"{file_name}: {METRICS} has the name {name}, which results.csv reserves, expected a new column: rename it"
         for name in definition.get(METRICS, {})

@@ -4,21 +4,23 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import textwrap
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from statistics import fmean
 
 from ..benchmark.cpu_use import SATURATED_PERCENT
 from ..common.table import aligned
-from .axis import label_of, value_text
+from .axis import value_text
 from .captions import (
     OPERATION_NAMES,
     SYSTEM_NAMES,
+    axis_name,
     condition_notes,
     latency_notes,
-    plain_series_name,
+    load_text,
+    metric_notes,
+    percentile_notes,
+    series_names,
     throughput_notes,
     warning_of,
 )
@@ -28,6 +30,7 @@ from .ratios import (
     DRIFT,
     NO_VARIATION,
     ONE_RUN,
+    P99,
     REPETITIONS,
     STARTS,
     Comparison,
@@ -35,12 +38,13 @@ from .ratios import (
     Runs,
     comparisons_of,
 )
-from .report import Row, grouped, size_of, values_of
+from .report import Row, Series, grouped, size_of, values_of
 from .saturation import QUEUE_LIMIT, at_limit, limiting_wait_ms, may_scale_out, saturated_tiers, saturation_notes
+from .tables import csv_text
 
 _WIDTH = 110
 _MISSING = "-"
-_SIZES = {"clients": "client VMs", "namenodes": "NameNodes"}
+_TITLES = {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)", P99: "p99 latency (ms)"}
 _COLUMNS = (
     "series",
     "baseline",
@@ -72,6 +76,11 @@ _COLUMNS = (
     "baseline_deployments_at_limit",
     "baseline_loaded_deployments",
     "ci_covers",
+    "value",
+    "baseline_value",
+    "original_ratio",
+    "original_ci_low",
+    "original_ci_high",
 )
 _COVERAGE = {
     DRIFT: "the variation between starts of the NameNodes and, because the series alternated, a drift over time",
@@ -108,46 +117,44 @@ def _scaled_out(runs: Sequence[Row]) -> bool | None:
     return True if True in found else False if found == {False} else None
 
 
-def _names(one: Comparison, rows: Sequence[Row]) -> tuple[str, str]:
-    several = len({row.experiment for row in rows}) > 1
-    series, baseline = (
-        plain_series_name(runs[0], with_experiment=several, among=rows) for runs in (one.runs, one.baseline)
-    )
-    return series, baseline
-
-
-def _axis(rows: Sequence[Row]) -> tuple[str, str]:
-    """The column of the results that has the values of the axis, and the name of the axis."""
-    size = size_of(rows)
-    return size, rows[0].axis if size == "axis_value" else size
+def _names(one: Comparison, names: Mapping[Series, str]) -> tuple[str, str]:
+    return names[one.runs[0].series()], names[one.baseline[0].series()]
 
 
 def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
-    size, axis = _axis(rows)
-    text = io.StringIO()
-    writer = csv.writer(text, lineterminator="\n")
-    writer.writerow(_COLUMNS)
+    size, names = size_of(rows), series_names(rows)
+    axis = rows[0].axis if size == "axis_value" else size
+    lines: list[Sequence[object]] = [_COLUMNS]
     for one in comparisons:
         figure, both = paper_figure(one.runs[0]), [*one.runs, *one.baseline]
-        point = (one.runs[0].operation, axis, one.runs[0].place(size), one.baseline[0].place(size))
+        point = (*_names(one, names), one.runs[0].operation, axis, one.runs[0].place(size), one.baseline[0].place(size))
+        tiers = (saturated_tiers(one.runs), saturated_tiers(one.baseline))
+        sides = [of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline)]
+        conditions = (warning_of(both), *sides, *at_limit(one.runs), *at_limit(one.baseline), one.covers)
         for column, ratio in one.ratios.items():
-            numbers = (f"{number:.6g}" if number else "" for number in (ratio.value, *(ratio.interval or (None, None))))
             paper = (
                 (one.paper[column], figure.name, differences_text(figure, both)) if column in one.paper else ("",) * 3
             )
-            own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
-            sides = (of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline))
-            limits = (*at_limit(one.runs), *at_limit(one.baseline))
-            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides, *limits, one.covers))
-    return text.getvalue()
+            own = (column, *_ratio_cells(ratio), *ratio.runs, ratio.note)
+            values = (*map(_cell, ratio.means), *_ratio_cells(one.original.get(column)))
+            lines.append((*point, *own, *tiers, *paper, *conditions, *values))
+    return csv_text(lines)
+
+
+def _ratio_cells(ratio: Ratio | None) -> list[str]:
+    """The ratio and the ends of its interval."""
+    return [*map(_cell, (ratio.value, *(ratio.interval or (None, None))))] if ratio else [""] * 3
+
+
+def _cell(number: float | None) -> str:
+    return f"{number:.6g}" if number else ""
 
 
 def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Mapping[str, int]) -> Iterator[str]:
-    size, axis = _axis(rows)
-    axis = _SIZES.get(axis) or label_of(axis)
+    size, axis, names = size_of(rows), axis_name(rows), series_names(rows)
     tables: dict[str, list[Comparison]] = {}
     for one in comparisons:
-        series, baseline = _names(one, rows)
+        series, baseline = _names(one, names)
         if series == baseline:
             baseline = f"itself at {value_text(one.baseline[0].place(size))}"
         tables.setdefault(f"{series} against {baseline}, by {axis}", []).append(one)
@@ -159,16 +166,19 @@ def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Ma
         yield from (title, *_table(own, size), "")
     compared = [runs for one in comparisons for runs in (one.runs, one.baseline)]
     if others := _other_points(rows, compared, size):
-        yield from (f"Without a ratio, by {axis}", *_point_table(others, rows, size), "")
+        yield from (f"Without a ratio, by {axis}", *_point_table(others, names, size), "")
     counts = (f"{count} run{'s' * (count > 1)} of {SYSTEM_NAMES[system]}" for system, count in discarded.items())
     notes = [
+        load_text(rows),
         *[f"Discarded as invalid: {', '.join(counts)}."] * bool(discarded),
         *condition_notes(rows),
         *saturation_notes(rows),
         *throughput_notes(rows),
         *latency_notes(rows),
+        *percentile_notes(rows),
+        *metric_notes(rows),
     ]
-    for note in (*_interval_notes(comparisons, rows), *_limit_legend([*compared, *others]), " ".join(notes)):
+    for note in (*_interval_notes(comparisons, names), *_limit_legend([*compared, *others]), " ".join(notes).strip()):
         yield from _wrapped(note)
     yield from _paper_lines(comparisons)
 
@@ -183,16 +193,15 @@ def _other_points(rows: Sequence[Row], compared: Sequence[Runs], size: str) -> l
     return grouped((row for row in rows if point(row) not in shown), point)
 
 
-def _point_table(points: Sequence[Runs], rows: Sequence[Row], size: str) -> list[str]:
+def _point_table(points: Sequence[Runs], names: Mapping[Series, str], size: str) -> list[str]:
     """A line for each point, with its means."""
-    several = len({row.experiment for row in rows}) > 1
     columns = [
-        ["series", *(plain_series_name(runs[0], with_experiment=several, among=rows) for runs in points)],
+        ["series", *(names[runs[0].series()] for runs in points)],
         ["operation", *(OPERATION_NAMES[runs[0].operation] for runs in points)],
         ["at", *(value_text(runs[0].place(size)) for runs in points)],
         ["runs", *(str(len(runs)) for runs in points)],
     ]
-    for column, title in {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)"}.items():
+    for column, title in _TITLES.items():
         values = (values_of(runs, column) for runs in points)
         columns.append([title, *(_number(fmean(own) if own else None) for own in values)])
     return _aligned([*columns, *_limit_columns([(runs,) for runs in points])])
@@ -203,23 +212,41 @@ def _wrapped(text: str) -> list[str]:
 
 
 def _table(comparisons: Sequence[Comparison], size: str) -> list[str]:
-    """A line for each point. An optional column appears only if it has a value."""
+    """For each point, a line for each measure that has a value. An optional column appears only if it has one too."""
     operations = list(dict.fromkeys(one.runs[0].operation for one in comparisons))
     ordered = sorted(comparisons, key=lambda one: operations.index(one.runs[0].operation))
-    columns = [
-        ["operation", *(OPERATION_NAMES[one.runs[0].operation] for one in ordered)],
-        ["at", *(value_text(one.place(size)) for one in ordered)],
-        ["runs", *("{}/{}".format(*one.ratios[THROUGHPUT].runs) for one in ordered)],
-    ]
+    lines = [(one, column) for one in ordered for column in _TITLES if column != P99 or any(one.ratios[P99].means)]
+    ratios = [one.ratios[column] for one, column in lines]
     sides = [(one.runs, one.baseline) for one in ordered]
+
+    def on_first_lines(cells: Sequence[str]) -> list[str]:
+        """A column that has a title, and a cell for each point."""
+        title, *own = cells
+        return [title, *(own.pop(0) if column == THROUGHPUT else "" for _one, column in lines)]
+
+    columns = [
+        on_first_lines(["operation", *(OPERATION_NAMES[one.runs[0].operation] for one in ordered)]),
+        on_first_lines(["at", *(value_text(one.place(size)) for one in ordered)]),
+        ["measure", *(_TITLES[column] for _one, column in lines)],
+        ["runs", *("{}/{}".format(*ratio.runs) for ratio in ratios)],
+        ["value", *(_number(ratio.means[0]) for ratio in ratios)],
+        ["baseline", *(_number(ratio.means[1]) for ratio in ratios)],
+        *_ratio_columns("ratio", ratios),
+    ]
+    if any(one.original for one in ordered):
+        columns += _ratio_columns("original", [one.original.get(column) for one, column in lines])
+    if any(one.paper for one in ordered):
+        columns.append(["paper", *(one.paper.get(column, _MISSING) for one, column in lines)])
     if any(_discarded(runs) for pair in sides for runs in pair):
-        columns.append(["discarded", *("{}/{}".format(*map(_discarded, pair)) for pair in sides)])
-    for column, title in {THROUGHPUT: "throughput", LATENCY: "mean latency"}.items():
-        columns.append([title, *(_number(one.ratios[column].value) for one in ordered)])
-        columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
-        if any(column in one.paper for one in ordered):
-            columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
-    return _aligned([*columns, *_limit_columns(sides)])
+        columns.append(on_first_lines(["discarded", *("{}/{}".format(*map(_discarded, pair)) for pair in sides)]))
+    return _aligned([*columns, *map(on_first_lines, _limit_columns(sides))])
+
+
+def _ratio_columns(title: str, ratios: Sequence[Ratio | None]) -> list[list[str]]:
+    return [
+        [title, *(_number(ratio.value if ratio else None) for ratio in ratios)],
+        [f"{CONFIDENCE:.0%} CI", *(_interval(ratio) if ratio else "" for ratio in ratios)],
+    ]
 
 
 def _limit_columns(lines: Sequence[Sequence[Runs]]) -> Iterator[list[str]]:
@@ -264,16 +291,18 @@ def _interval(ratio: Ratio) -> str:
     return " to ".join(map(_number, ratio.interval)) if ratio.interval else ratio.note
 
 
-def _interval_notes(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> Iterator[str]:
+def _interval_notes(comparisons: Sequence[Comparison], series: Mapping[Series, str]) -> Iterator[str]:
     if not comparisons:
         return
     yield (
-        "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
-        " interval (CI) that includes 1 does not establish a difference."
+        "The values are geometric means. A ratio above 1 is better for operations/s, and one below 1 for a latency. A"
+        " confidence interval (CI) that includes 1 does not establish a difference."
     )
+    if any(one.original for one in comparisons):
+        yield "Original: the same ratio in the experiment that these runs repeat."
     pairs: dict[str, dict[str, None]] = {}
     for one in comparisons:
-        pairs.setdefault(one.covers, {})[" against ".join(_names(one, rows))] = None
+        pairs.setdefault(one.covers, {})[" against ".join(_names(one, series))] = None
     for covers, names in pairs.items():
         subject = f"The intervals of {'; '.join(names)}" if len(pairs) > 1 else "The intervals"
         yield f"{subject} cover {_COVERAGE[covers]}."

@@ -8,7 +8,7 @@ import math
 import warnings
 from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from statistics import fmean
 from typing import Any
 
@@ -21,9 +21,10 @@ from ..benchmark.config import HOPSFS, LAMBDAFS
 from .axis import HOPSFS_CACHE, LIMIT, TOTAL_LIMIT
 from .builds import BASELINE
 from .paper import LATENCY, THROUGHPUT, paper_figure
-from .report import Row, grouped, size_of, values_of
+from .report import Row, Series, grouped, size_of, values_of
 
 CONFIDENCE = 0.95
+P99 = "latency_p99_ms"
 # Why a ratio has no interval
 NOT_MEASURED, ONE_RUN, NO_VARIATION = "not measured", "one run", "no variation"
 MISSING_FILES = "missing files"
@@ -33,7 +34,6 @@ _BASELINES = {LAMBDAFS: (HOPSFS, HOPSFS_CACHE), HOPSFS_CACHE: (HOPSFS,)}
 
 # The repetitions of one series at one point
 Runs = Sequence[Row]
-Series = tuple[str, ...]
 
 
 @dataclass(frozen=True)
@@ -42,12 +42,14 @@ class Ratio:
 
     Attributes:
         runs: how many runs of the series, and of its baseline, it is computed from.
-        value: None if one of them has no value.
+        means: the geometric mean of each of them; None if it has no value.
+        value: None unless both have one.
         interval: its confidence interval.
         note: why there is no interval.
     """
 
     runs: tuple[int, int]
+    means: tuple[float | None, float | None]
     value: float | None = None
     interval: tuple[float, float] | None = None
     note: str = ""
@@ -55,12 +57,16 @@ class Ratio:
 
 @dataclass(frozen=True)
 class Comparison:
-    """Runs against their baseline. `ratios` and the `paper`'s ratios are by column of the results."""
+    """Runs against their baseline. `ratios` and the `paper`'s ratios are by column of the results.
+
+    If the runs repeat an experiment, `original` has the ratios of the same comparison in that experiment.
+    """
 
     runs: Runs
     baseline: Runs
     ratios: dict[str, Ratio]
     paper: dict[str, str]
+    original: dict[str, Ratio] = field(default_factory=dict)
 
     @property
     def covers(self) -> str:
@@ -102,7 +108,21 @@ def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
         # The nearest to the paper's "no auto-scaling" and "auto-scaling" are these two limits
         lacks_scaling = (first[0].axis, first[0].axis_value) in ((LIMIT, 1), (TOTAL_LIMIT, first[0].namenodes))
         found += [_compare(runs, first, has_paper=lacks_scaling and runs is others[-1]) for runs in others]
-    return found
+    return [_with_original(one, found, size) for one in found]
+
+
+def _with_original(one: Comparison, comparisons: Sequence[Comparison], size: str) -> Comparison:
+    def repeats(runs: Runs, others: Runs) -> bool:
+        own, other = runs[0], others[0]
+        return (
+            (own.original, own.system, own.place(size), _load(own))
+            == (other.experiment, other.system, other.place(size), _load(other))
+        ) and (own.build == other.build or own.build_label == other.build_label)
+
+    if not one.runs[0].original:
+        return one
+    same = [other for other in comparisons if repeats(one.runs, other.runs) and repeats(one.baseline, other.baseline)]
+    return replace(one, original=same[0].ratios) if len(same) == 1 else one
 
 
 def _load(row: Row) -> Hashable:
@@ -149,7 +169,10 @@ def _baselines_of(own: Row, candidates: Sequence[Row]) -> Iterator[Row]:
         if others := [one for one in nearest if one.system == system]:
             yield min(others, key=lambda one: one.experiment != own.experiment)
             break
-    yield from [one for one in nearest if one.system == own.system][:1]
+    alike = [one for one in nearest if one.system == own.system]
+    if own.is_baseline is False:  # a variant ran in turns with the baseline of its own experiment
+        alike.sort(key=lambda one: one.experiment != own.experiment)
+    yield from alike[:1]
 
 
 def _compare(runs: Runs, baseline: Runs, *, has_paper: bool) -> Comparison:
@@ -158,7 +181,7 @@ def _compare(runs: Runs, baseline: Runs, *, has_paper: bool) -> Comparison:
     return Comparison(
         runs,
         baseline,
-        {column: ratio_of(runs, baseline, column) for column in keys},
+        {column: ratio_of(runs, baseline, column) for column in (*keys, P99)},
         {column: published[key] for column, key in keys.items() if key in published},
     )
 
@@ -168,9 +191,10 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
 
     Runs of the Spotify workload that had the same seed, and so the same bursts, are paired instead.
     """
-    # A latency of 0 is below the resolution of the samples
+    # A latency of 0 is below the resolution of the samples, and the other runs alone would give too high a mean
     sides = [
-        [row for row in side if getattr(row, column)] if values_of(side, column) else [] for side in (runs, baseline)
+        [row for row in side if row.value(column)] if min(values_of(side, column), default=0) else []
+        for side in (runs, baseline)
     ]
     by_seed = [{row.seed: row for row in side if row.seed} for side in sides]
     shared = sorted(by_seed[0].keys() & by_seed[1].keys())
@@ -179,14 +203,21 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
         sides = [[seeds[seed] for seed in shared] for seeds in by_seed]
     ours, theirs = ([math.log(getattr(row, column)) for row in side] for side in sides)
     counts = (len(ours), len(theirs))
+    means = (_geometric_mean(ours), _geometric_mean(theirs))
     if not min(counts):
-        return Ratio(counts, note=MISSING_FILES if any(row.missing for row in (*runs, *baseline)) else NOT_MEASURED)
+        return Ratio(
+            counts, means, note=MISSING_FILES if any(row.missing for row in (*runs, *baseline)) else NOT_MEASURED
+        )
     value = math.exp(fmean(ours) - fmean(theirs))
     if min(counts) == 1:
-        return Ratio(counts, value, note=ONE_RUN)
+        return Ratio(counts, means, value, note=ONE_RUN)
     with warnings.catch_warnings(action="ignore", category=RuntimeWarning):  # about samples without variance
         test = stats.ttest_rel(ours, theirs) if is_paired else stats.ttest_ind(ours, theirs, equal_var=False)
         low, high = map(math.exp, test.confidence_interval(CONFIDENCE))
     if math.isnan(low) or math.isclose(low, high):
-        return Ratio(counts, value, note=NO_VARIATION)
-    return Ratio(counts, value, (low, high))
+        return Ratio(counts, means, value, note=NO_VARIATION)
+    return Ratio(counts, means, value, (low, high))
+
+
+def _geometric_mean(logarithms: Sequence[float]) -> float | None:
+    return math.exp(fmean(logarithms)) if logarithms else None

@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import json
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
@@ -22,13 +20,13 @@ from ..benchmark.output import Trial
 from ..benchmark.plan import BENCHMARKS
 from ..benchmark.queue_use import QUEUE_VALUES
 from ..common.tiers import NDB_GROUPS
-from .axis import DEPLOYMENTS, HOPSFS_NAMENODES, SCHEDULER
+from .axis import DEPLOYMENTS, HOPSFS_NAMENODES, SCHEDULER, axis_of
 from .builds import IS_BASELINE, build_caveat, build_of
 from .deployments import loaded_columns
 from .directory import DEFINITION, EARLIER, RUNS, experiment_directory, is_kept_report, read_definition
 from .earlier_formats import UNKNOWN, planned_labels, stored_cpu_percent, upgraded_definition
 from .file import PLATFORMS, SEED, ExperimentError
-from .latency import latency_of
+from .latency import latency_counts, latency_of
 from .matching import check_throughputs, left_out, matches_of, valid_measurements
 from .namenode_prices import namenode_price, vm_size
 from .plan import all_measurements
@@ -36,6 +34,9 @@ from .results import Result, key_of, read_results
 from .setup import HOPSFS_VCPUS, NAMENODE_VCPUS, Aspects, Setup, load_of, setup_of, write_percent
 from .stored_report import stored_prices
 from .testbeds import testbed_names
+
+# Experiment, system, build, OpenWhisk's mode, settings and testbed
+Series = tuple[str, ...]
 
 # The inventory groups that serve each file system. Drivers and clients only generate load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}
@@ -63,8 +64,10 @@ class Row:
     The `queue` columns are about λFS's HTTP requests: their number, those that were dropped, and the others' waits.
     `testbed` is what distinguishes the run's machines from others in its directory. `upper_bounds` names the columns
     whose values are upper bounds, and `missing` the files without which some columns are empty.
-    `setup`, the run's `result` and the `name` that the user gave its series are not columns. Neither is
-    `is_baseline`, which is None unless the run is of a variant, or the `baseline_load` of a variant that has another.
+    `setup` and the attributes after it are no columns of their own. `name` is the one that the user gave the series.
+    `is_baseline` is None unless the run is of a variant, and `baseline_load` unless that variant has another load.
+    `has_points` is whether the experiment has several, measured or not. `original` is the experiment that this one
+    repeats, among those that are drawn.
     """
 
     experiment: str
@@ -136,8 +139,16 @@ class Row:
     name: str = field(default="", compare=False)
     is_baseline: bool | None = field(default=None, compare=False)
     baseline_load: Aspects | None = field(default=None, compare=False)
+    has_points: bool = field(default=False, compare=False)
+    original: str = field(default="", compare=False)
+    latency_counts: Counter[float] = field(default_factory=Counter, compare=False, repr=False)
+    metrics: Mapping[str, float | None] = field(default_factory=dict, compare=False)
 
-    def series(self) -> tuple[str, ...]:
+    def value(self, column: str) -> Any:
+        """Its value in a column, which may be a metric that only other runs have."""
+        return getattr(self, column) if column in _COLUMNS else self.metrics.get(column)
+
+    def series(self) -> Series:
         """What the runs of one line in a figure share."""
         return self.experiment, self.system, self.build, str(self.scheduler), self.settings, self.testbed
 
@@ -150,11 +161,19 @@ class Row:
         return None if self.is_flat() and size != "clients" else getattr(self, size)
 
 
+_COLUMNS = frozenset(column.name for column in fields(Row) if column.compare)
+
+
+def metric_names(rows: Iterable[Row]) -> list[str]:
+    """The metrics that the users' files define."""
+    return list(dict.fromkeys(name for row in rows for name in row.metrics))
+
+
 def values_of(runs: Sequence[Row], column: str) -> list[Any]:
     """The known values of a column among repetitions; none if one run may have lost its value with its files."""
-    if any(row.missing and getattr(row, column) is None for row in runs):
+    if any(row.missing and row.value(column) is None for row in runs):
         return []
-    return [value for row in runs if (value := getattr(row, column)) is not None]
+    return [value for row in runs if (value := row.value(column)) is not None]
 
 
 def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Prices | None = None) -> list[Row]:
@@ -175,6 +194,7 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
         return key_of({**result.manifest["labels"], "repetition": None}), testbeds[result.folder]
 
     discarded = Counter(point(result) for match in matches for result in match.invalid)
+    has_points = len(definition["clients"]) > 1 or len(axis_of(definition)[1]) > 1
     rows = []
     for match in matches:
         for result in match.valid:
@@ -183,8 +203,8 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
                 caveat = build_caveat(definition.get("builds", {}), build)
                 row = replace(row, build=build, build_label=label, build_caveat=caveat, testbed=testbeds[result.folder])
                 row = replace(row, **_variant_fields(definition, match.run, row, result))
-                invalid = discarded[point(result)]
-                rows.append(replace(row, paper_figure=definition.get("paper_figure"), discarded_runs=invalid))
+                row = replace(row, paper_figure=definition.get("paper_figure"), has_points=has_points)
+                rows.append(replace(row, discarded_runs=discarded[point(result)]))
     return rows
 
 
@@ -244,6 +264,8 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         usd_per_million_ops=per_million(hourly),
         run=result.folder.name,
         result=result,
+        latency_counts=latency_counts(result, operations),
+        metrics=result.metrics,
         missing="; ".join(result.summary.missing()),
         warmup_trials=result.warmup_trials,
         successful_ops=outcome["operations"].get("successful"),
@@ -352,16 +374,6 @@ def hourly_cost(system: str, manifest: Mapping[str, Any], prices: Prices | None)
     return None if costs["unknown"] or not costs["per_hour"] else float(costs["per_hour"])
 
 
-def table_of(rows: Iterable[Row]) -> str:
-    """The rows as CSV, with their names first."""
-    text = io.StringIO()
-    columns = [column.name for column in fields(Row) if column.compare]
-    writer = csv.DictWriter(text, columns, extrasaction="ignore", lineterminator="\n")
-    writer.writeheader()
-    writer.writerows(map(vars, rows))
-    return text.getvalue()
-
-
 def grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
     """The rows with the same key, in the order of their first."""
     groups: dict[Hashable, list[Row]] = {}
@@ -401,7 +413,9 @@ def size_of(rows: Iterable[Row]) -> str:
                 " axis in a figure: draw them separately"
             ]
         )
-    return "namenodes" if numbers["namenodes"] else "clients"
+    # An unfinished experiment may have only one point so far
+    is_planned = not numbers["clients"] and all(row.axis and row.has_points for row in rows)
+    return "namenodes" if numbers["namenodes"] or is_planned else "clients"
 
 
 def places_of(rows: Iterable[Row], size: str) -> list[Any]:
@@ -443,7 +457,7 @@ def report_of(
         # A copy must not be averaged with its original
         if {(row.experiment, row.system) for row in rows} & {(row.experiment, row.system) for row in own}:
             name = _unused_name(directory, {row.experiment for row in rows})
-            own = [replace(row, experiment=name) for row in own]
+            own = [replace(row, experiment=name, original=row.experiment) for row in own]
         drawn.add(definition["name"])
         reasons = left_out(definition, results)
         if not own and reasons:

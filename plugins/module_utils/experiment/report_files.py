@@ -15,22 +15,26 @@ from typing import Any
 from ..aws.prices import Prices
 from ..common.advice import file_advice
 from .captions import renamed
-from .directory import (
-    EARLIER,
-    LATENCY_TABLE,
-    MANIFEST,
-    TABLE,
-    TIMELINE_TABLE,
-    stored_manifest,
-    write_result,
-)
+from .directory import DISTRIBUTION_TABLE, EARLIER, MANIFEST, TABLE, stored_manifest, write_result
+from .distributions import distribution_images, distribution_table
 from .figure import figure_problem, files_of
 from .file import ExperimentError, require_scipy
 from .notices import left_out_text
 from .ratio_table import ratio_tables
-from .report import report_of, table_of
+from .report import Row, report_of
 from .results import new_summaries, read_results, store_summaries
-from .stored_report import FIGURES, keep_report, stored_files, stored_panels
+from .stored_report import (
+    CHECKSUMS,
+    FIGURES,
+    FURTHER_TABLES,
+    Kept,
+    checksum,
+    edited_files,
+    keep_report,
+    stored_files,
+    stored_panels,
+)
+from .tables import table_of
 from .workload import workload_runs, workload_tables
 from .workload_figure import workload_images
 
@@ -43,8 +47,8 @@ class Report:
         files: the content of each file.
         before: the previous content of those that change.
         outdated: the files of the previous report that no longer have data.
-        kept: the files that preserve the previous report, if it has numbers that this one lacks.
-        notice: says where those numbers remain; empty if there are none.
+        kept: the files that preserve the previous report, if it has numbers or edits that this one lacks.
+        notice: says where those remain, and which edited captions stay; empty if there are none.
         summaries: the summaries that runs lacked.
         is_incomplete: whether a run of the Spotify workload has lost its timeline or its latencies.
         runs: the number of runs in the tables.
@@ -102,32 +106,41 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     rows = renamed(rows, names)
     discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
     ratios = ratio_tables(rows, discarded, [*_left_out_notes(manifest), *_missing_notes(manifest)])
-    figures = files_of(rows)
-    if runs := workload_runs(rows):
-        figures |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
-        figures |= workload_images(runs)
+    figures = _figures(rows)
     previous = stored_manifest(path)
     # Without matplotlib, nothing can replace the existing panels
     panels = previous.get("panels", []) if figure_problem() else [name for name in figures if name.endswith(".pdf")]
     contents = {
         TABLE: table_of(rows).encode(),
         **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
+        **_further_tables(rows),
         **figures,
     }
     own = stored_files(path) if previous else []
-    # A panel that no longer has data must not be mistaken for a current one
-    outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
+    # A file that no longer has data must not be mistaken for a current one
+    optional = (*FURTHER_TABLES, *(() if figure_problem() else FIGURES))
+    outdated = [
+        *(file for file in stored_panels(path) if f"panels/{file.name}" not in panels),
+        *(path / name for name in optional if name not in contents and path / name in own),
+    ]
+    drawn, checksums = previous.get(CHECKSUMS, {}), {name: checksum(content) for name, content in contents.items()}
+    edited = edited_files(path)
+    captions = [name for name in contents if name.endswith("-caption.txt") and path / name in edited]
+    staying = [path / name for name in captions if checksums[name] == drawn[name]]
+    replaced = {*outdated, *(path / name for name in contents)} - {*staying}
     # The figures may be all that is left of the files that are now missing
     has_lost = bool(_missing(manifest) - _missing(previous))
-    earlier, kept = keep_report(path, contents, has_lost=has_lost) if previous else (None, {})
-    if kept:
-        replaced = (LATENCY_TABLE, TIMELINE_TABLE, *(() if figure_problem() else FIGURES))
-        outdated += [path / name for name in replaced if name not in contents and path / name in own]
+    lost_edits = [file for file in edited if file in replaced]
+    kept = keep_report(path, contents, lost_edits, has_lost=has_lost) if previous else Kept()
     remaining = {file.relative_to(path).as_posix() for file in own if file not in outdated}
-    record = {"panels": panels, "files": sorted({*contents, *remaining, MANIFEST} - {*panels})}
+    record = {
+        "panels": panels,
+        "files": sorted({*contents, *remaining, MANIFEST} - {*panels}),
+        CHECKSUMS: dict(sorted(({name: drawn[name] for name in remaining if name in drawn} | checksums).items())),
+    }
     contents[MANIFEST] = (json.dumps(manifest | record, indent=2, ensure_ascii=False) + "\n").encode()
     files = {path / name: content for name, content in contents.items()}
-    found = {file: file.read_bytes() if file.is_file() else b"" for file in files}
+    found = {file: file.read_bytes() if file.is_file() else b"" for file in files if file not in staying}
     before = {file: content for file, content in found.items() if content != files[file]}
     replaced_files = [file for file in before if file.exists()]
     if not previous and (foreign := [file.name for file in replaced_files]):
@@ -136,19 +149,41 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     if "files" in previous and (foreign := [str(file) for file in replaced_files if file not in own]):
         problem = f"The last report has not written {', '.join(foreign)}, expected to replace only its files"
         raise ExperimentError([f"{problem}: move these files away, and run again"])
-    notice = f"The previous report in {path} had numbers that the new one lacks: they stay in {earlier}"
     return Report(
         files,
         before,
         outdated,
-        kept,
-        notice if earlier else "",
+        kept.files,
+        "\n".join(_notices(path, kept, staying)),
         new_summaries(result for directory in directories for result in read(directory)),
-        any(run.row.missing for run in runs),
+        any(row.missing for row in rows if row.operation == "random_workload"),
         len(rows),
         ratios["txt"],
         _invalid_runs(manifest),
     )
+
+
+def _figures(rows: Sequence[Row]) -> dict[str, bytes]:
+    """The figures with their captions and panels, by path."""
+    return {**files_of(rows), **distribution_images(rows), **workload_images(workload_runs(rows), rows)}
+
+
+def _further_tables(rows: Sequence[Row]) -> dict[str, bytes]:
+    tables = {f"{name}.csv": table for name, table in workload_tables(rows).items()}
+    return {
+        name: table.encode()
+        for name, table in (tables | {DISTRIBUTION_TABLE: distribution_table(rows)}).items()
+        if table
+    }
+
+
+def _notices(path: Path, kept: Kept, staying: Sequence[Path]) -> Iterator[str]:
+    if kept.numbers:
+        yield f"The previous report in {path} had numbers that the new one lacks: they stay in {kept.numbers}"
+    for file in kept.edits:
+        yield f"{file.name} was edited, and is drawn again: the edited file is now {file}"
+    for file in staying:
+        yield f"{file} was edited, and stays as it is: delete it to draw it again"
 
 
 def _missing(manifest: Mapping[str, Any]) -> set[tuple[str, str]]:

@@ -4,17 +4,21 @@
 
 from __future__ import annotations
 
-import re
+import codecs
+import hashlib
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 
 from ..aws.prices import Prices
 from .directory import (
     DEFINITION,
+    DISTRIBUTION_TABLE,
     EARLIER,
     LATENCY_TABLE,
     MANIFEST,
+    NUMBER,
     TABLE,
     TIMELINE_TABLE,
     stored_manifest,
@@ -25,15 +29,35 @@ from .earlier_formats import reported_prices
 from .file import ExperimentError
 
 FIGURES = tuple(
-    f"{name}{end}" for name in ("figure", "latency", "timeline") for end in (".svg", ".png", "-caption.txt")
+    f"{name}{end}"
+    for name in ("figure", "latency", "timeline", "distribution")
+    for end in (".svg", ".png", "-caption.txt")
 )
+# The tables that only some reports have
+FURTHER_TABLES = (LATENCY_TABLE, TIMELINE_TABLE, DISTRIBUTION_TABLE)
+# The key of a report's manifest with the checksum of each file as it was drawn. Releases up to 0.10.0 did not write it
+CHECKSUMS = "checksums"
 # The files of a report, except its panels. The table is last, so a copy that has it is complete
-_FILES = (MANIFEST, "ratios.txt", "ratios.csv", LATENCY_TABLE, TIMELINE_TABLE, *FIGURES, TABLE)
-_NUMBER = re.compile(r"-?[0-9]+(\.[0-9]+)?([eE][-+]?[0-9]{1,3})?")
+_FILES = (MANIFEST, "ratios.txt", "ratios.csv", *FURTHER_TABLES, *FIGURES, TABLE)
 # The columns of text that tell the rows of a table apart
 _NAMES = ("experiment", "run", "operation")
 # The columns whose numbers are no measurement of their row's run
 _EDITABLE = ("build_label", "discarded_runs", "paper_figure")
+
+
+@dataclass(frozen=True)
+class Kept:
+    """Where a replaced report stays.
+
+    Attributes:
+        files: the copies to write.
+        numbers: the directory that then has the numbers which the new report lacks; None if there are none.
+        edits: the copies of the files that the user has edited.
+    """
+
+    files: Mapping[Path, bytes] = field(default_factory=dict)
+    numbers: Path | None = None
+    edits: Sequence[Path] = ()
 
 
 def stored_prices(name: str, *directories: Path) -> Prices:
@@ -66,7 +90,7 @@ def stored_panels(directory: Path) -> list[Path]:
 
 def stored_files(directory: Path) -> list[Path]:
     """The files that the report in a directory has written. A manifest of 0.9.0 or earlier lists only its panels."""
-    names = stored_manifest(directory).get("files", _FILES)
+    names = stored_manifest(directory).get("files", [name for name in _FILES if not name.startswith("distribution")])
     others = (directory / name for name in _FILES if name in names)
     return [*stored_panels(directory), *(file for file in others if file.is_file())]
 
@@ -78,30 +102,43 @@ def directory_for_definition(directory: Path) -> Path:
     return next(kept, None) or _unused_directory(directory)
 
 
-def keep_report(
-    directory: Path, contents: Mapping[str, bytes], *, has_lost: bool = False
-) -> tuple[Path | None, dict[Path, bytes]]:
-    """Plan how to keep the report in a directory, if its tables have a number that a new report lacks.
+def checksum(content: bytes) -> str:
+    """The checksum of a report's file. Git and editors change its line ends and its byte order mark."""
+    return hashlib.sha256(content.removeprefix(codecs.BOM_UTF8).replace(b"\r\n", b"\n")).hexdigest()
+
+
+def edited_files(directory: Path) -> list[Path]:
+    """The files of the report in a directory that are no longer as they were drawn."""
+    drawn = stored_manifest(directory).get(CHECKSUMS, {})
+    checksums = {file: drawn.get(file.relative_to(directory).as_posix()) for file in stored_files(directory)}
+    return [file for file, own in checksums.items() if own and own != checksum(file.read_bytes())]
+
+
+def keep_report(directory: Path, contents: Mapping[str, bytes], edited: Sequence[Path], *, has_lost: bool) -> Kept:
+    """Plan how to keep the report in a directory, if it has a number that a new report lacks, or may have an edit.
 
     Args:
         contents: the files of the new report.
+        edited: the edited files that the new report replaces or deletes.
         has_lost: whether the new report lacks something that these tables would not show.
-
-    Returns:
-        The directory that has those numbers afterwards, or None if there are none; and the files to write for that.
     """
     files = stored_files(directory)
-    if not has_lost:
-        tables = {file.name: stored_rows(file) for file in files if file.name in (TABLE, LATENCY_TABLE, TIMELINE_TABLE)}
-        if all(_is_within(rows, table_rows(contents.get(name, b""))) for name, rows in tables.items()):
-            return None, {}
+    if not set(files) - {directory / MANIFEST}:
+        return Kept()
+    tables = {file.name: stored_rows(file) for file in files if file.name in (TABLE, *FURTHER_TABLES)}
+    has_numbers = not all(_is_within(rows, table_rows(contents.get(name, b""))) for name, rows in tables.items())
+    if not (edited or has_lost) and CHECKSUMS in stored_manifest(directory):
+        if not has_numbers:
+            return Kept()
         for earlier in sorted(file.parent for file in directory.glob(f"{EARLIER}/*/{TABLE}")):
             if all(_is_within(rows, stored_rows(earlier / name)) for name, rows in tables.items()):
-                return earlier, {}
-    if not set(files) - {directory / MANIFEST}:
-        return None, {}
+                return Kept(numbers=earlier)
     kept = _unused_directory(directory)
-    return kept, {kept / file.relative_to(directory): file.read_bytes() for file in files}
+    return Kept(
+        {kept / file.relative_to(directory): file.read_bytes() for file in files},
+        kept if has_numbers else None,
+        [kept / file.relative_to(directory) for file in edited],
+    )
 
 
 def _unused_directory(directory: Path) -> Path:
@@ -117,7 +154,7 @@ def _is_within(rows: Sequence[Mapping[str, str]], others: Sequence[Mapping[str, 
     wanted: dict[tuple[str, ...], set[tuple[float | str, ...]]] = {}
     for row in rows:
         columns = tuple(
-            name for name, text in row.items() if name in _NAMES or (_NUMBER.fullmatch(text) and name not in _EDITABLE)
+            name for name, text in row.items() if name in _NAMES or (NUMBER.fullmatch(text) and name not in _EDITABLE)
         )
         wanted.setdefault(columns, set()).add(_cells(row, columns))
     return all(own <= {_cells(row, columns) for row in others} for columns, own in wanted.items())
@@ -125,4 +162,4 @@ def _is_within(rows: Sequence[Mapping[str, str]], others: Sequence[Mapping[str, 
 
 def _cells(row: Mapping[str, str], columns: Sequence[str]) -> tuple[float | str, ...]:
     texts = (row.get(name, "") for name in columns)
-    return tuple(float(text) if _NUMBER.fullmatch(text) else text for text in texts)
+    return tuple(float(text) if NUMBER.fullmatch(text) else text for text in texts)

@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import math
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -15,6 +13,7 @@ from itertools import accumulate
 from ..benchmark.config import LAMBDAFS
 from .report import Row
 from .results import Result
+from .tables import FACTORS, csv_text, factors_of
 
 _RUN_COLUMNS = ("experiment", "system", "clients", "namenodes", "repetition", "caveat", "axis", "axis_value")
 # After the first released columns, which keep their positions
@@ -107,24 +106,22 @@ def _cumulative(usd_per_hour: float | None, counts: Sequence[float | None]) -> l
     return [round(total * usd_per_hour / 3600, 8) for total in totals]
 
 
-def workload_tables(runs: Sequence[WorkloadRun]) -> dict[str, str]:
-    """The CSV files `latency` and `timeline`."""
+def workload_tables(rows: Sequence[Row]) -> dict[str, str]:
+    """The CSV files `latency` and `timeline`; none if no row is of the Spotify workload."""
+    factors = [own for row, own in zip(rows, factors_of(rows), strict=True) if row.operation == "random_workload"]
     latency: list[list[object]] = [
-        [*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, *_SERIES_COLUMNS]
+        [*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, *_SERIES_COLUMNS, *FACTORS]
     ]
     *columns, last = (field.name for field in fields(Second))
-    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, *_SERIES_COLUMNS]]
-    for run in runs:
+    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, *_SERIES_COLUMNS, *FACTORS]]
+    for run, own_factors in zip(workload_runs(rows), factors, strict=True):
         labels = [getattr(run.row, column) for column in _RUN_COLUMNS]
         build = [getattr(run.row, column) for column in _BUILD_COLUMNS]
-        series = [getattr(run.row, column) for column in _SERIES_COLUMNS]
+        series = [*map(run.row.value, _SERIES_COLUMNS), *own_factors]
         latency += [
             [*labels, name, *item, *build, *series]
             for name, own in run.latencies.items()
             for item in sorted(own.items())
         ]
         timeline += [[*labels, *values[:-1], *build, values[-1], *series] for values in map(astuple, run.timeline)]
-    tables = {"latency": io.StringIO(), "timeline": io.StringIO()}
-    for text, lines in zip(tables.values(), (latency, timeline), strict=True):
-        csv.writer(text, lineterminator="\n").writerows(lines)
-    return {name: text.getvalue() for name, text in tables.items()}
+    return {"latency": csv_text(latency), "timeline": csv_text(timeline)} if factors else {}

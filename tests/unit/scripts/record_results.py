@@ -1,8 +1,8 @@
 """Records in released/ what each release stores for an experiment: `python tests/unit/scripts/record_results.py`.
 
 The release's own code, from Git, plans the runs and writes the definition, the manifests' frame and the report. What
-its roles and its leader program pass to that code is listed here, by the release that added it. Release 0.9.0, the
-last one without summaries, also draws the results of all, for `drawn_by_0.9.0.json`.
+its roles and its leader program pass to that code is listed here, by the release that added it. The last release
+also draws the results of all, for `drawn_by_0.10.0.json`.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ COMMITS = {
     7: "8ae656e6",
     8: "1500f285",
     9: "164135a8",
+    10: "c6f01049",
 }
 FILE = "clients: 0\nrepetitions: 1\nwarmups: 0\noperations: {write: , random_workload: {workload_duration_ms: 2000}}\n"
 PRICES = {"instances": {"r5.4xlarge": 2}, "eks_cluster": 0.5}
@@ -62,7 +63,7 @@ FACTS = {
 }
 SAMPLES = {"lambdafs": {"getFileInfo": 1, "create": 5, "complete": 2}, "hopsfs": {"STAT FILE": 7, "CREATE FILE": 30}}
 RECORDS = Path(__file__).parent / "released"
-DRAWN = Path(__file__).with_name("drawn_by_0.9.0.json")
+DRAWN = Path(__file__).with_name("drawn_by_0.10.0.json")
 TRIAL = "Number of successful operations: 100\nNumber of failed operations: 0\n"
 WORKLOAD = "".join(
     f"12:00:0{second}.000 [main] INFO limiter.DistributionRateLimiter - Completed: 50 Released: 50\n"
@@ -118,9 +119,11 @@ def store_experiment(file: Path, folder: Path, release: int) -> None:
     deployment = up_to(DEPLOYMENT, release)
     if release >= 7:
         capacity = 4 if release == 7 else {"concurrency": 4, "room": 40}
-        deployment["tuning"] = released("module_utils.experiment._tuning").deployment_tuning({}, capacity)
+        tuning = released(f"module_utils.experiment.{'_' * (release < 10)}tuning")
+        deployment["tuning"] = tuning.deployment_tuning({}, capacity)
     builds = {"builds": {"lambdafs": {"hadoop": "a"}, "hopsfs": {"hadoop": "b"}}} if release >= 3 else {}
-    found = action("experiment_info", file=str(file), folder=str(folder), deployment=deployment, **builds)
+    name = f"{'_' * (release >= 10)}experiment_info"
+    found = action(name, file=str(file), folder=str(folder), deployment=deployment, **builds)
     directory = Path(found["folder"])
     directory.mkdir(parents=True)
     (directory / "experiment.json").write_text(json.dumps(found["definition"]), encoding="utf-8")
@@ -153,7 +156,7 @@ def record(release: int, scratch: Path) -> None:
         if (text := file.read_text(encoding="utf-8"))
     }
     save(RECORDS / f"0.{release}.0.json", stored)
-    if release == 9:
+    if release == max(COMMITS):
         save(
             DRAWN, {file.stem: drawn(unpack(file, scratch / file.stem) / "small") for file in sorted(RECORDS.iterdir())}
         )
@@ -173,7 +176,7 @@ def unpack(release: Path, folder: Path) -> Path:
 
 
 def drawn(directory: Path) -> dict[str, str]:
-    report = released("module_utils.experiment._report_files").draw_report([directory], directory)
+    report = released("module_utils.experiment.report_files").draw_report([directory], directory)
     return {file.name: content.decode() for file, content in report.files.items() if file.suffix == ".csv"}
 
 

@@ -21,7 +21,7 @@ from tests.unit.raw_results import store_experiment
 from tests.unit.scripts.record_results import DRAWN, unpack
 from tests.unit.stored_experiments import column, measure, without_figures
 
-RELEASES = sorted(Path(__file__).parent.glob("released/*.json"))
+RELEASES = sorted(Path(__file__).parent.glob("released/*.json"), key=lambda file: int(file.stem.split(".")[1]))
 TABLES = ("results.csv", "ratios.txt", "ratios.csv")
 draw = load_program("scripts/draw.py")
 
@@ -201,17 +201,31 @@ def test_the_results_of_each_release_keep_their_runs_and_numbers(tmp_path, main,
 
 
 @pytest.mark.parametrize("release", RELEASES, ids=lambda file: file.stem)
-def test_each_release_has_the_numbers_that_0_9_0_drew_also_after_its_raw_files_are_deleted(tmp_path, main, release):
+def test_each_release_has_the_numbers_that_0_10_0_drew_also_after_its_raw_files_are_deleted(tmp_path, main, release):
     directory = unpack(release, tmp_path) / "small"
     expected = json.loads(DRAWN.read_text(encoding="utf-8"))[release.stem]
     assert (len(expected), expected["latency.csv"].count("\n"), expected["timeline.csv"].count("\n")) == (4, 11, 5)
     for _again in range(2):
         assert main(directory) is None
         for name, table in expected.items():
-            lines = zip(table.splitlines(), (directory / name).read_text(encoding="utf-8").splitlines(), strict=True)
+            drawn = (directory / name).read_text(encoding="utf-8").splitlines()
+            lines = zip(
+                table.splitlines(),
+                [one for one in drawn if ",latency_p99_ms," not in one or one is drawn[0]],
+                strict=True,
+            )
             assert [before for before, now in lines if not f"{now},".startswith(f"{before},")] == []
         for file in (*directory.rglob("*.log"), *directory.glob("runs/*/*/*/*")):
             file.unlink()
+
+
+@pytest.mark.parametrize("has_logs", [True, False])
+def test_the_first_drawing_of_0_9_0_claims_lost_numbers_only_if_there_are_some(tmp_path, main, capsys, has_logs):
+    directory = unpack(RELEASES[8], tmp_path) / "small"
+    if not has_logs:
+        shutil.rmtree(min(directory.glob("runs/*/random_workload_data")))
+    main(directory)
+    assert ("earlier" in capsys.readouterr().out.replace(str(tmp_path), "")) != has_logs
 
 
 @pytest.mark.slow

@@ -190,7 +190,7 @@ def test_an_unaffected_lambdafs_is_compared_with_each_point_of_hopsfs(tmp_path):
 def test_a_flat_series_is_reported_before_the_others_have_run(tmp_path):
     rows = report_of([measured(tmp_path / "one", BASE + "axis: {lambdafs_hopsfs_handlers: [1, 4]}")])[0][:1]
     assert " any " in ratio_tables(rows)["txt"]
-    assert list(figure_of(rows).axes[0].lines[0].get_ydata()) == [200]
+    assert list(figure_of(rows).axes[0].lines[0].get_ydata()) == [200, 200]
 
 
 def test_further_values_need_no_further_runs_of_the_baseline(tmp_path):

@@ -98,7 +98,7 @@ def test_the_tables_and_the_caption_have_the_deployments_at_their_limit(stored):
 
 def test_a_point_without_a_ratio_names_its_saturated_tiers():
     alone = runs(200, 300, **BUSY)
-    assert "λFS read 1 2 250 - clients+NameNodes+NDB" in printed(alone)
+    assert "λFS read 1 2 250 - - clients+NameNodes+NDB" in printed(alone)
     compared = runs(1, operation="stat") + runs(1, operation="stat", system="hopsfs")
     assert "clients+NameNodes+NDB" in printed(alone + compared)
     assert "Without a ratio" not in printed(compared)

@@ -15,7 +15,8 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import figure as experiment_figure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError, read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tables import table_of
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.benchmark.test_logs import trial

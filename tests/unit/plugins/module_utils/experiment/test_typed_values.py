@@ -18,7 +18,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
     repeated_file,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tables import table_of
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
