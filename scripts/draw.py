@@ -25,12 +25,19 @@ def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
         metavar="DIRECTORY",
         help="the results of an experiment; several share the figure",
     )
-    parser.add_argument(
+    destination = parser.add_mutually_exclusive_group()
+    destination.add_argument(
         "-o",
         "--output",
         type=local_path,
         metavar="DIRECTORY",
         help="where to write the tables and figures (default: the first directory)",
+    )
+    destination.add_argument(
+        "--publish",
+        type=local_path,
+        metavar="DIRECTORY",
+        help="write a copy without secrets, paths, hosts, addresses and accounts there, and draw that copy",
     )
     parser.add_argument(
         "--rename",
@@ -40,7 +47,10 @@ def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
         metavar=("SERIES", "NAME"),
         help="give a series another name; can be repeated",
     )
-    return parser.parse_intermixed_args(arguments)
+    options = parser.parse_intermixed_args(arguments)
+    if options.publish and len(options.directories) > 1:
+        parser.error(f"--publish has {len(options.directories)} experiments, expected one: publish each separately")
+    return options
 
 
 def local_path(text: str) -> Path:
@@ -64,28 +74,32 @@ def main(arguments: Sequence[str]) -> str | None:
         from ansible_collections.lambdafs.cluster.plugins.module_utils.common.advice import file_advice
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+        from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.publication import publish
         from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report_files import draw_report
     except ImportError as error:
         return (
             f"{sys.executable} cannot import the collection ({error}), expected Python 3.14 or newer with Ansible: "
             "activate its virtual environment, or run pip install ansible matplotlib scipy in a new one"
         )
-    output = options.output or options.directories[0]
+    output = options.publish or options.output or options.directories[0]
     try:
-        report = draw_report(options.directories, output, names=dict(options.rename))
-        unstored = report.write()
+        if options.publish:
+            report, closing = publish(options.directories[0], output, dict(options.rename))
+        else:
+            report = draw_report(options.directories, output, names=dict(options.rename))
+            closing = report.write()
     except ExperimentError as error:
         return "\n".join(error.problems)
     except OSError as error:
         advice = file_advice(error, "correct the path")
         return (
             f"{output} cannot be written ({error.strerror}), expected a writable directory: choose another with "
-            f"--output, or {advice}"
+            f"{'--publish' if options.publish else '--output'}, or {advice}"
         )
     print(report.ratios)
     for run in report.invalid_runs:
         print(f"Invalid: {run}")
-    for notice in filter(None, (report.notice, unstored)):
+    for notice in filter(None, (report.notice, closing)):
         print(notice)
     print(f"{report.runs} runs are in {output}: {', '.join(str(file.relative_to(output)) for file in report.files)}")
     if report.is_incomplete:

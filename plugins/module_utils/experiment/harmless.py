@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
+from ..benchmark.config import OPERATIONS
 from ..benchmark.manifest import SECRET
 from ..benchmark.plan import BENCHMARKS
 from ..common.secret_parts import Secret
@@ -31,11 +32,9 @@ _IDENTITY = re.compile(
     r"(?:name)?|account_?id|tags)$",
     re.IGNORECASE,
 )
-# An AWS account has 12 digits, so such a number must be round, or have the name of an amount
+# An AWS account has 12 digits, so such a number must be round, or have been measured
 _ACCOUNT_DIGITS = 12
-_AMOUNT = re.compile(
-    r"size|bytes|memory|capacity|limit|max|time|count|millis|hits|misses|metrics|parts/", re.IGNORECASE
-)
+_MEASURED = re.compile(r"parts/|outcome/(?!properties|problems)")
 # These describe a secret without being one, as in dfs.namenode.delegation.token.max-lifetime
 _ABOUT_A_SECRET = re.compile(r"(?:lifetime|interval|timeout|length|size)$", re.IGNORECASE)
 _INSTANCE_TYPE = r"[a-z]{1,4}\d[a-z]{0,5}(?:-flex)?\.(?:nano|micro|small|medium|\d{0,3}x?large|metal(?:-\d+xl)?)"
@@ -43,7 +42,7 @@ _REGION = r"(?:af|ap|ca|cn|eu|il|me|mx|sa|us)(?:-gov)?-(?:central|(?:north|south
 _CHECKSUM = r"(?:sha\d+:|md5:)?(?:[0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})"
 _BUILD_ID = r"[0-9a-f]{12}"
 _DIGEST = re.compile(r"(.+)(@sha256:[0-9a-f]{64})")
-_VERSION = r"v?\d+(?:\.\d+){0,2}(?:[._+-]?(?:SNAPSHOT|RC|rc|dev|a|b|_)\d*)?"
+_VERSION = r"v?\d{1,4}(?:\.\d{1,4}){0,2}(?:[._+-]?(?:SNAPSHOT|RC|rc|dev|a|b|_)\d{0,4})?"
 _CLASS = r"(?:org\.apache|io\.hops|com\.mysql|com\.sun|javax?)(?:\.[a-z][a-z0-9]*)*(?:[.$][A-Z][A-Za-z0-9]*)+"
 _SYSTEM = "lambdafs|hopsfs|hopsfs_cache"
 _LIBRARY = r"(?:hadoop|hops)(?:-[a-z]+)+"
@@ -59,8 +58,12 @@ _ANYWHERE = re.compile(
     rf"|https?|{_FORMULA}",
     re.IGNORECASE,
 )
-_SETTING = r"(?:lambdafs|benchmark|driver_vm|eks_openwhisk|file_system|hopsfs_namenode|ndb|zookeeper)_\w+"
 _FIELD = r"[a-z][a-z0-9]*(?:_[a-z0-9]+)*"
+# The keys of definitions, manifests and summaries below which the collection names the fields
+_SECTIONS = (
+    "operations|prepare|deployment|builds|deployed|variants|variant_builds|prices|labels|outcome|plan|experiment|client"
+    "|config|tiers|node_groups|zones|versions|unit|vms|cpu_percent|cpu_sampled_seconds|collected|parts"
+)
 _CAMEL_CASE = r"[A-Za-z][a-z]*(?:[A-Z][a-z]*)+"
 # A part of a property's name has digits only in a technical term, unlike the name of a host
 _PART = r"(?:s3a?|log4j2?|(?i:v\d|l\d|p9\d|http2|md5|sha\d+|crc32|lz4)(?!\d)|[A-Za-z_-])++"
@@ -81,9 +84,9 @@ _KNOWN_PROPERTY = rf"(?=(?:{_NAMESPACES})\.|.*[._-](?:{_TUNABLE})$){_PROPERTY}"
 # The texts that are harmless at the end of a place
 _TEXTS = {
     # Names that the user chose for the paper
-    r"^name|^(?:settings/benchmark_)?labels/experiment": r"(?s:.*)",
+    r"^name|^labels/experiment": r"(?s:.*)",
     r"^builds/\*/label|^(?:builds/\*/parts|experiment/build)/variant/name": r"(?s:.*)",
-    r"^caveat|benchmark_caveat": r"(?:[^\W\d_]++|\d++\b|[ '()-]|[,.;:](?= |$))+",
+    r"^caveat": r"(?:[^\W\d_]++|\d{1,6}\b|[ '()-]|[,.;:](?= |$))+",
     r"^metrics/\*": _EXPRESSION,
     # The experiment
     r"systems?|platform": _SYSTEM,
@@ -94,12 +97,13 @@ _TEXTS = {
     r"subtree_root": r"/benchmark(?:/experiment\.(?:lambdafs|hopsfs)/prepared)?",
     # Machines
     r"instance_types?": _INSTANCE_TYPE,
-    r"deployment/\w+": rf"(?:\d+ ?)?(?:{_INSTANCE_TYPE})?(?:, (?:{_INSTANCE_TYPE})?)?",
+    r"deployment/\w+": rf"(?:\d{{1,6}} ?)?(?:{_INSTANCE_TYPE})?(?:, (?:{_INSTANCE_TYPE})?)?",
     r"region|zones/\w+": rf"{_REGION}[a-z]?",
     r"ami_type": r"(?:AL2|AL2023|BOTTLEROCKET)_(?:x86_64|ARM_64)(?:_STANDARD)?",
     r"shared_hosts": "|".join([*(tier.group for tier in ALL), "invoker"]),
     r"ansible_distribution": "Ubuntu|Debian|Amazon|RedHat|Rocky|AlmaLinux",
-    r"ansible_kernel": r"\d+\.\d+\.\d+(?:[.+_-](?:\d+|aws|generic|cloud|amd64|arm64|x86_64|(?:deb|el|amzn)\d+))*",
+    r"ansible_kernel": r"\d\.\d+\.\d+(?!\.)"
+    r"(?:[.+_-](?:\d{1,6}|aws|generic|cloud|amd64|arm64|x86_64|(?:deb|el|amzn)\d+))*",
     # Settings
     r"^cluster|lambdafs_cluster(?:_name)?": "lambdafs",
     r"lambdafs_size": "paper|trial",
@@ -155,13 +159,14 @@ _KEYS = {
     r"eks_openwhisk_values/.+": rf"{_CAMEL_CASE}|[a-z]+",
     r"_limits(?:_m[bs])?": "min|std|max",
     r"eks_openwhisk_volume_sizes_mib": _CHART_PARTS,
-    r"benchmark_labels(?:/.+)?|workload_percentages": _FIELD,
-    rf"(?:^|settings/|tuning/){_SETTING}(?:/.+)?": "",
+    r"workload_percentages": "|".join(OPERATIONS),
+    r"tuning/.+|/jvm_options": "",
     r"^parts/latencies": r"[a-z0-9]+(?:[ _][a-z]+)*",
-    r"": _FIELD,
+    rf"^(?:settings|(?:{_SECTIONS})(?:/.+)?)?": _FIELD,
+    r"": "",
 }
 # Mappings whose keys are names that the user chose for the paper, or IDs. A place has * for such a key
-_BY_NAME = re.compile(r"variants|(?:parts/)?metrics|variant_builds/\w+")
+_BY_NAME = re.compile(r"variants|metrics|variant_builds/\w+")
 _BY_ID = ("builds", "vms")
 _OPTIONS = re.compile(r"(?:_options|Options|^plan/argv)$")
 _FLAG = re.compile(
@@ -238,7 +243,9 @@ class _Walk:
         if isinstance(value, str) and "images" in place and (pinned := _DIGEST.fullmatch(value)):
             repository = self._omit(pinned[1], name)
             return pinned[2][1:] if repository is _ABSENT else f"{repository}{pinned[2]}"
-        return self._omit(value, name)
+        omitted = self._omit(value, name)
+        # The expression of a metric needs a group
+        return f"({omitted})" if place == "metrics/*" and omitted is not _ABSENT else omitted
 
     def _item(self, item: Any, place: str, name: str) -> Any:
         if not _OPTIONS.search(place) or isinstance(item, Mapping | list | tuple):
@@ -267,7 +274,7 @@ def _joined(parent: str, separator: str, key: Any) -> str:
 
 def _parsed_label(text: str, place: str) -> Sequence[Any] | Mapping[str, Any] | None:
     """The list or mapping that a run's tuning label has as JSON."""
-    if "labels/tuning/" in place and text.startswith(("[", "{")):
+    if place.startswith("labels/tuning/") and text.startswith(("[", "{")):
         with suppress(ValueError):
             parsed: Sequence[Any] | Mapping[str, Any] = json.loads(text)
             return parsed
@@ -285,8 +292,9 @@ def _is_harmless(value: Any, place: str) -> bool:
         return True
     if quantity := _QUANTITY.fullmatch(text):
         digits = quantity[1].removesuffix(".0")
-        may_be_account = len(digits) == _ACCOUNT_DIGITS and digits.isdecimal() and not _AMOUNT.search(place)
-        return not _IDENTITY.search(place) and not (may_be_account and int(digits) % 1000 and int(digits) % 1024)
+        may_be_account = len(digits) == _ACCOUNT_DIGITS and digits.isdecimal() and not _MEASURED.match(place)
+        may_be_identity = len(digits) > 1 and digits.isdecimal() and _IDENTITY.search(place)
+        return not may_be_identity and not (may_be_account and int(digits) % 1000 and int(digits) % 1024)
     return isinstance(value, float) or _ANYWHERE.fullmatch(text) is not None
 
 

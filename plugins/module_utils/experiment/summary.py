@@ -188,6 +188,12 @@ class Summary:
                 self._parts["latencies"] = latencies
 
 
+def bound_summary(content: Mapping[str, Any], outcome: Mapping[str, Any]) -> bytes:
+    """The file with this content, and with checksums that match it and the outcome in its run's manifest."""
+    own = {key: value for key, value in content.items() if key != "checksum"} | {"outcome_checksum": _checksum(outcome)}
+    return f"{json.dumps({**own, 'checksum': _checksum(own)})}\n".encode()
+
+
 def _checksum(value: Any) -> str:
     """The same for any layout and line ending of a JSON file."""
     return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()
