@@ -31,6 +31,10 @@ options:
     description: Additional environment variables for Hadoop. It is run only if there are any.
     type: dict
     default: {}
+  servers:
+    description: The options of M(lambdafs.cluster._server_versions_info). The servers are queried only if there are any.
+    type: dict
+    default: {}
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -45,6 +49,7 @@ EXAMPLES = "\n# Internal\n"
 #     if the utility is missing.
 #   units: Each unit, with its `name`, `state` and `since`.
 #   facts: The VM's operating system and size.
+#   versions (with `servers`): As of the module _server_versions_info.
 #   java, hadoop (if the utility and the client are there): The first line of Java's version, and Hadoop's lines.
 
 from ..module_utils.benchmark.host_inspection import inspect_host
@@ -62,6 +67,7 @@ def main() -> None:
             "java_home": {"type": "path", "required": True},
             "units": {"type": "list", "elements": "str", "required": True},
             "environment": {"type": "dict", "default": {}},
+            "servers": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,
     )

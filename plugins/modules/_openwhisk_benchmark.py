@@ -53,6 +53,7 @@ EXAMPLES = "\n# Internal\n"
 #   cpu.pods: By the name of a pod, its CPU limit in `cores`, and its `node_address`. If its kubelet has a counter for
 #     it, also the `seconds` that it has used, and their `time`.
 #   pods.has_cache: Whether the NameNodes' configuration turns their metadata cache on.
+#   pods.images: The images of the pods of actions.
 #   pods.stayed_pending: The pods of actions that were pending for more than 40 seconds.
 #   created.pods: By the name of a pod, when it was created, in seconds since 1970.
 #   logs.problems: What could not be read, and why.

@@ -32,6 +32,7 @@ EXAMPLES = "\n# Internal\n"
 #   has_scheduler: Whether the release runs OpenWhisk's scheduler.
 #   queue: The `concurrency` and the `limits` that the queue enforces. Empty if the release has none.
 #   runtime_images: The images of the invokers' runtimes.
+#   images: The images of the release's workloads.
 #   invokers_created: The creation timestamps of the invokers' pods.
 #   database: `initialized`, `empty`, or `unknown` if CouchDB is external or does not respond.
 #   storage: The facts of `read_storage`.

@@ -75,13 +75,14 @@ class Evidence:
         pods = [first["cpu"].get("pods"), last["cpu"].get("pods")]
         cpu = cpu_facts(cpu_tiers, self.samples, pods, reported.get("periods", []), hostvars) if is_measured else {}
         java = list(dict.fromkeys(host["java"] for host in self.hosts))
+        images = {"namenode_images": last["pods"]["images"]} if "images" in last["pods"] else {}
         return {
             **facts,
             "cpu_percent": {},
             **cpu,
             "outcome": {**reported, **queue, **checked},
             "namenode_cache": last["pods"].get("has_cache") if facts["system"] == LAMBDAFS else _has_cache(reported),
-            "versions": {**facts["versions"], "java": java, "hadoop": leader["hadoop"]},
+            "versions": {**facts["versions"], **leader["versions"], **images, "java": java, "hadoop": leader["hadoop"]},
             "client": {
                 "hadoop_checksum": leader["checksum"],
                 "utility_checksum": leader["program_checksum"],

@@ -15,6 +15,7 @@ from ansible.module_utils.common.sys_info import get_distribution, get_distribut
 from ..common.checksums import sha256_of
 from ..common.mixed_secrets import MixedSecretsModule
 from ..file_system.hadoop_build import describe_build
+from ..file_system.server_versions import server_versions
 from ..vms import transient_unit
 from ..vms.program_output import program_output
 
@@ -28,6 +29,7 @@ def inspect_host(module: MixedSecretsModule) -> dict[str, Any]:
         "program_checksum": sha256_of(jar) if jar.is_file() else "",
         "units": [asdict(transient_unit.query(name, run)) for name in given["units"]],
         "facts": _facts(),
+        **({"versions": server_versions(**given["servers"])} if given["servers"] else {}),
     }
     # Otherwise the check of all VMs has better advice than a program that fails
     if found["program_checksum"] and all(found["classes"].values()):

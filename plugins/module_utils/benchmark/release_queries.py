@@ -11,6 +11,7 @@ from typing import Any
 from ansible.module_utils.secrets import mask_secrets
 
 from ..common.kubernetes import KubernetesError, Release, created, name_of, seconds_of, started
+from ..helm.images import container_images
 from ..openwhisk.inspection import has_namenode_cache
 from ..openwhisk.namenode_pods import action_pods
 from ..openwhisk.pod_cpu import cpu_times
@@ -21,7 +22,8 @@ from .namenode_logs import save_pod_logs
 
 def _pods(release: Release, given: Mapping[str, Any]) -> dict[str, Any]:
     pending = stayed_pending(release, seconds_of(given["since"]))
-    return {"has_cache": has_namenode_cache(release), "stayed_pending": pending}
+    images = container_images(action_pods(release))
+    return {"has_cache": has_namenode_cache(release), "stayed_pending": pending, "images": images}
 
 
 def _created(release: Release, _given: Mapping[str, Any]) -> dict[str, Any]:

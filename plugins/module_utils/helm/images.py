@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -140,6 +140,11 @@ def runtime_images(workload: Mapping[str, Any]) -> list[str]:
     """The images of all runtimes that the containers of a workload know."""
     entries = [entry for container in _containers(workload) for _family, entry in _runtime_entries(container)]
     return sorted({runtime_image(entry) for entry in entries})
+
+
+def container_images(objects: Iterable[Mapping[str, Any]]) -> list[str]:
+    """The images of the containers of pods or workloads."""
+    return sorted({container["image"] for item in objects for container in _containers(item) if "image" in container})
 
 
 def _containers(item: Any) -> Iterator[Mapping[str, Any]]:

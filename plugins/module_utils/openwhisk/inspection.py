@@ -12,7 +12,7 @@ from ..common.kubernetes import CONFIGURATION, ENVIRONMENT, KubernetesError, Obj
 from ..common.polling import poll
 from ..file_system.hadoop_files import parse
 from ..file_system.hadoop_properties import NAMENODE_CACHE
-from ..helm.images import runtime_images
+from ..helm.images import container_images, runtime_images
 from .components import CONTROLLER, COUCHDB, INVOKER, NGINX, SCHEDULER
 from .database import read_state
 from .recovery import needs_recovery, read_components
@@ -43,6 +43,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "has_scheduler": SCHEDULER in components.workloads,
         "queue": live_queue(components.workloads.get(NGINX, {})),
         "runtime_images": runtime_images(components.workloads.get(INVOKER) or components.workloads.get(CONTROLLER, {})),
+        "images": container_images(components.workloads.values()),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],
         "storage": read_storage(release),

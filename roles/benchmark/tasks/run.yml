@@ -20,6 +20,7 @@
     java_home: "{{ benchmark_java_home }}"
     units: "{{ __benchmark_units.values() | list }}"
     environment: "{{ __benchmark_environment if __benchmark_part == 'leader' else {} }}"
+    servers: "{{ __benchmark_servers if __benchmark_part == 'leader' else {} }}"
   loop: "{{ __benchmark_hosts }}"
   delegate_to: "{{ item }}"
   become: true

@@ -132,6 +132,10 @@ __benchmark_program: >-
 __benchmark_environment: >-
   {{ {'JAVA_HOME': benchmark_java_home, 'HADOOP_HOME': benchmark_hadoop_home,
       'HADOOP_CONF_DIR': benchmark_conf_dir} | combine(benchmark_environment) }}
+__benchmark_servers:
+  system: "{{ benchmark_system }}"
+  conf_dir: "{{ benchmark_conf_dir }}"
+  login_ca: "{{ file_system_sql_ca | default('', true) }}"
 # Followers are started by the playbook, so -m keeps the leader from doing it: it would kill every Java process on them.
 # Without -f 0, HopsFS's branch would still try to log in to each, always on port 22
 __benchmark_leader_argv: >-

@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.common.kubernetes
 from tests.unit.plugins.module_utils.benchmark.test_logs import trial
 
 HOST = {"item": "driver", "checksum": "a", "program_checksum": "b", "classes": {}, "units": [], "facts": {}}
-HOST |= {"java": "8", "hadoop": ["3"]}
+HOST |= {"java": "8", "hadoop": ["3"], "versions": {"ndb": "9.7.4"}}
 QUERIED = {"queue": {"queues": {}}, "cpu": {"pods": {}}, "pods": {"has_cache": True, "stayed_pending": []}}
 FOUND = {
     "hosts": [HOST],
@@ -59,6 +59,11 @@ def test_a_run_is_valid_without_its_cpu_use_and_its_namenodes_logs(tmp_path):
     assert (found["outcome"]["problems"], found["namenode_cache"]) == ([], True)
     assert (cpu.endswith(": no metrics"), logs.endswith(": no logs; no journal")) == (True, True)
     assert judged(tmp_path)[1] == []
+
+
+def test_a_run_has_the_live_versions(tmp_path):
+    found, _notices = judged(tmp_path, after=QUERIED | {"pods": QUERIED["pods"] | {"images": ["java8action:1"]}})
+    assert found["versions"] == {"ndb": "9.7.4", "namenode_images": ["java8action:1"], "java": ["8"], "hadoop": ["3"]}
 
 
 def test_a_preparation_needs_no_answer_from_kubernetes(tmp_path):
