@@ -24,16 +24,19 @@ from ..module_utils.experiment.file import (
     MAX_BYTES,
     SETTINGS,
     ExperimentError,
+    original_of,
     read_experiment,
-    repeated_file,
     require_scipy,
     setting_defaults,
 )
+from ..module_utils.experiment.forecast import with_client_usd
 from ..module_utils.experiment.matching import check_throughputs
 from ..module_utils.experiment.metric_columns import check_metric_columns
 from ..module_utils.experiment.notices import moved_notices, stored_notices
 from ..module_utils.experiment.plan import estimate, paths_of, plan_of
 from ..module_utils.experiment.property_names import check_names, wanted_names
+from ..module_utils.experiment.repeat_check import check_repeat
+from ..module_utils.experiment.repeat_record import read_record
 from ..module_utils.experiment.results import read_results
 from ..module_utils.experiment.variant_files import identified, located, with_checksums
 from ..module_utils.file_system.hadoop_properties import WRITE_ONLY_DEPLOYMENTS
@@ -53,6 +56,14 @@ def _variant_files(definition: dict[str, Any], file: Path, given: dict[str, Any]
         if given["builds"]
         else {}
     )
+
+
+def _repeat_warnings(
+    content: bytes, file: Path, definition: dict[str, Any], variants: dict[str, Any], versions: dict[str, Any]
+) -> list[str]:
+    """Only the call that plans the experiment has the versions, and compares a repeat with its original."""
+    record = original_of(content, file) if versions else None
+    return check_repeat(read_record(record), definition, variants, versions, file) if record else []
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -75,6 +86,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "variants": {"type": "dict", "default": {}},
                 "property_names": {"type": "dict", "default": {}},
                 "software_tags": {"type": "dict", "default": {}},
+                "versions": {"type": "dict", "default": {}},
                 "write_only_deployments": {"type": "int", "default": WRITE_ONLY_DEPLOYMENTS},
                 "clients": {"type": "dict", "default": {}},
                 "hourly_prices": {"type": "dict", "default": {}},
@@ -92,6 +104,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
             variants = _variant_files(definition, file, given)
+            differences = _repeat_warnings(content, file, definition, variants, given["versions"])
             check_names(definition, given["property_names"], variants, str(file))
             definition = with_checksums(definition, variants)
             definition |= register_variants(definition, variants)
@@ -107,7 +120,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"failed": True, "msg": msg}
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
-        for warning in build_warnings(definition):
+        for warning in (*differences, *build_warnings(definition)):
             Display().warning(warning)
         distribution = definition["operations"].get("random_workload", {}).get("workload_distribution")
         if distribution in UNTHROTTLED:
@@ -121,13 +134,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             Display().warning(f"{unused} has no effect, because upstream's benchmark utility never uses it: remove it")
         plan = plan_of(definition, results)
         present = {system: int(count) for system, count in given["clients"].items()}
-        remaining = estimate(plan, results, present)
-        prices = given["hourly_prices"]
-        client_usd = sum(hours * float(prices.get(group, 0)) for group, hours in remaining["client_hours"].items())
+        remaining = with_client_usd(estimate(plan, results, present), given["hourly_prices"])
         return result | {
             "changed": False,
             "file": str(file),
-            "repeated_file": repeated_file(content, str(file), definition["name"]),
             "definition": definition,
             "variants": variants,
             "wanted_names": wanted_names(definition),
@@ -137,7 +147,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "earlier_tables": earlier_tables,
             "notices": notices,
             "plan": plan,
-            "estimate": remaining | {"client_usd": client_usd, "inodes": peak_inodes(definition, plan)},
+            "estimate": remaining | {"inodes": peak_inodes(definition, plan)},
             "paths": {system: paths_of(definition, system, results) for system in definition["systems"]},
             "figure_problem": figure_problem(),
             "defaults": {

@@ -32,7 +32,7 @@ options:
     type: dict
     default: {}
   servers:
-    description: The options of M(lambdafs.cluster._server_versions_info). The servers are queried only if there are any.
+    description: The options of M(lambdafs.cluster._server_versions_info). Without them, no server is queried.
     type: dict
     default: {}
 author:

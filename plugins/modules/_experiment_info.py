@@ -46,6 +46,12 @@ options:
     description: The deployment's record of its software, with which the variants' bundles are compared.
     type: dict
     default: {}
+  versions:
+    description:
+      - The live versions of C(collection), C(ndb) and C(zookeeper), and OpenWhisk's C(images).
+      - With them, a file that has the key C(original) is rejected if its builds differ from the original's.
+    type: dict
+    default: {}
   write_only_deployments:
     description: Number of λFS's write-only deployments, for an experiment that varies the number of deployments.
     type: int
@@ -66,7 +72,6 @@ EXAMPLES = "\n# Internal\n"
 
 # The result:
 #   file: `file`.
-#   repeated_file: The content of `file` as YAML with the key `name`, so that a copy may have any file name.
 #   figure_problem: Why no figure can be drawn, or an empty string.
 #   definition: The experiment with a value for every key, `deployment`, and all `builds` that it has measured.
 #   variants (with `builds`): The files of each variant, as `identified` describes them.

@@ -1,6 +1,6 @@
 """The installed collection deploys with the newest Ansible, by the steps of docs/installation.md.
 
-A researcher then tries a jar and sweeps a property, and a colleague repeats that from a copy of the results.
+A researcher then compares two jars along a property, and a colleague repeats that from a copy of the results.
 The operator is not root, cannot write to the collection, and has a shell that was set up for other work.
 """
 
@@ -17,6 +17,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+import yaml
 
 from lab.hadoop import behavior, namenode_image, packing
 from tests.e2e.harness import releases
@@ -26,9 +27,9 @@ from tests.e2e.harness.project import Project
 from tests.e2e.harness.result import Result, Task
 from tests.e2e.harness.site import Site, program, running_site
 from tests.e2e.harness.takeover import CREATE_FILES, assert_serves_files, contents, volumes
-from tests.e2e.harness.unprivileged import ACCOUNT, Operator, unprivileged_operator
+from tests.e2e.harness.unprivileged import Operator, unprivileged_operator
 from tests.e2e.services.backups import BACKUP, insert
-from tests.e2e.services.builds import write_bundle
+from tests.e2e.services.builds import write_bundle, write_jar
 from tests.e2e.services.database import sql
 from tests.e2e.services.drivers import DRIVER, on_driver
 from tests.e2e.services.experiments import FEW_FILES, ONE_SHORT_RUN, results, table
@@ -43,8 +44,8 @@ ROWS = 900
 EXCEPTION = "java.lang.IllegalStateException: serverless.my.knob"
 JVM_OPTION = "-Xss768k"
 SWEEP = (
-    "systems: [lambdafs, hopsfs]\nclients: 0\noperations: [write]\naxis: {serverless.my.knob: [1, 2, 4]}\n"
-    f"{ONE_SHORT_RUN}{FEW_FILES}"
+    "systems: [lambdafs, hopsfs]\nclients: 0\noperations: [write]\naxis: {serverless.my.knob: [1, 4]}\n"
+    f"variants: {{baseline: , slow: {{jar: jars/slow.jar}}}}\n{ONE_SHORT_RUN}{FEW_FILES}"
 )
 OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DIR": "another.git"}
 
@@ -72,10 +73,8 @@ def operator(site: Site) -> Iterator[Operator]:
 
 @pytest.fixture(scope="module")
 def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """What the researcher gives to a colleague: the bundle, and later the results in `copy`."""
-    directory = tmp_path_factory.mktemp("published")
-    write_bundle(directory / "bundle", namenode_ms=1, properties=["serverless.my.knob"])
-    return directory
+    """Where the researcher leaves a copy of the results for a colleague."""
+    return tmp_path_factory.mktemp("published") / "copy"
 
 
 def install(operator: Operator, source: str, name: str) -> Path:
@@ -148,17 +147,19 @@ def try_jars(project: Project, bundle: Path, openwhisk: Platform) -> None:
 
 def assert_swept(site: Site) -> None:
     rows = table(site, "knob")
-    points = sorted((row["system"], row["axis_value"]) for row in rows)
-    assert points == [("hopsfs", ""), ("lambdafs", "1"), ("lambdafs", "2"), ("lambdafs", "4")]
+    points = sorted((row["build_label"], row["axis_value"]) for row in rows if row["system"] == "lambdafs")
+    assert [row["system"] for row in rows].count("hopsfs") == 1
+    assert points == [("baseline", "1"), ("baseline", "4"), ("slow", "1"), ("slow", "4")]
     assert {row["system"] for row in rows if JVM_OPTION in row["settings"]} == {"lambdafs"}
 
 
 def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
     experiment = "ansible-playbook playbooks/experiment.yml -e experiment_file=knob.yml"
+    write_jar(project.directory / "jars/slow.jar", 5)
     (project.directory / "knob.yml").write_text(SWEEP.replace("my.knob", "my.nob"), encoding="utf-8")
     project.shell(experiment).rejected("serverless.my.knob")  # only the NameNodes' jar has it
     (project.directory / "knob.yml").write_text(SWEEP, encoding="utf-8")
-    assert "4 runs" in project.shell("python scripts/check.py knob.yml").succeeded().output
+    assert "5 runs" in project.shell("python scripts/check.py knob.yml").succeeded().output
     project.shell(experiment, "-e", '{"eks_openwhisk_namenode_jvm_options": []}').rejected("namenode_jvm_options")
     project.shell(experiment).succeeded()
     assert_swept(site)
@@ -188,8 +189,9 @@ def test_site_deploys_or_takes_over(
     assert_serves_files(site)
     openwhisk = Platform(site)
     if measures:
-        try_jars(project, published / "bundle", openwhisk)
-        sweep_and_draw(site, project, published / "copy")
+        bundle = write_bundle(tmp_path / "bundle", namenode_ms=1, properties=["serverless.my.knob"])
+        try_jars(project, bundle, openwhisk)
+        sweep_and_draw(site, project, published)
     actions = openwhisk.actions()
 
     for host in (ZOOKEEPER, DRIVER):
@@ -216,26 +218,30 @@ def test_site_deploys_or_takes_over(
 def test_a_colleague_repeats_the_experiment_in_an_empty_account(
     site: Site, tarball: Path, published: Path, tmp_path: Path
 ) -> None:
-    """The colleague has no setting but those of the lab."""
-    assert (published / "copy").is_dir(), f"run it after test_site_deploys_or_takes_over[{LAST_RELEASE}]"
+    """The colleague has a read-only copy of the results, and no setting but those of the lab."""
+    assert published.is_dir(), f"run it after test_site_deploys_or_takes_over[{LAST_RELEASE}]"
+    readme = (published / "repeat/README.md").read_text(encoding="utf-8")
+    assert re.search(r"NDB \d+\.\d+\.\d+, ZooKeeper \d", " ".join(readme.split()))
+    deploy_build, measure, draw = readme.partition("```console\n")[2].partition("```")[0].splitlines()
     with with_ansible(site) as colleague:
         project = Project(colleague, install(colleague, str(tarball), "from_tarball"), tmp_path).create()
-        shutil.copytree(published / "bundle", colleague.home / "bundle")
-        shutil.copytree(published / "copy", project.directory / "copy")
-        run(colleague.home, "chown", "-R", str(ACCOUNT.pw_uid), "bundle", str(project.directory / "copy"))
-        first = project.shell("ansible-playbook site.yml -e @copy/repeat/settings.yml -e lambdafs_software=~/bundle")
-        assert "[SUCCESS]" in first.succeeded().output
+        copy = shutil.copytree(published, project.directory / "copy")
+        first = project.shell(deploy_build).succeeded()
+        assert "[SUCCESS]" in first.output
         assert first.warnings_without_setting == []
-        project.shell(
-            "ansible-playbook playbooks/experiment.yml -e @copy/repeat/settings.yml"
-            " -e experiment_file=copy/repeat/experiment.yml"
-        ).succeeded()
-        assert_swept(site)
-        assert conditions(results(site, "knob")) == conditions(published / "copy")
+
+        slow = yaml.safe_load((copy / "repeat/experiment.yml").read_text(encoding="utf-8"))["variants"]["slow"]["jar"]
+        write_jar(copy / "repeat" / slow, 6)
+        project.shell(measure).rejected("variant slow", Path(slow).stem)
+        shutil.copy(published / "repeat" / slow, copy / "repeat" / slow)
+
+        assert "original" not in " ".join(project.shell(measure).succeeded().warnings_without_setting)
+        assert conditions(colleague.home / "repeat/knob") == conditions(published)
+        assert project.shell(draw).succeeded().output.count("slow") > 1
 
 
 def conditions(directory: Path) -> list[list[str]]:
     """What each run of an experiment measured."""
-    columns = ("system", "operation", "axis", "axis_value", "clients", "threads", "settings", "namenode_limit")
+    columns = ("system", "build", "operation", "axis", "axis_value", "clients", "threads", "settings", "namenode_limit")
     with (directory / "results.csv").open(encoding="utf-8", newline="") as lines:
         return sorted([row[name] for name in columns] for row in csv.DictReader(lines))

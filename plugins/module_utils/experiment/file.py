@@ -56,6 +56,8 @@ DECLARED = "declared_properties"
 MAX_BYTES = 65_536
 # The directory of the results with what repeats the experiment, and its copy of the file
 REPEAT, REPEATED_FILE = "repeat", "experiment.yml"
+# The key of that copy with the record of the builds that a repeat must have
+ORIGINAL = "original"
 _MAX_DEPTH, _MAX_VALUES, _MAX_RUNS = 10, 10_000, 10_000
 # hdfs dfs expands these, and would delete other directories than the experiment's
 _GLOB = re.compile(r"[*?\[\]{}\\]|/\.\.?(/|$)")
@@ -78,6 +80,7 @@ KEYS = (
     METRICS,
     "paper_figure",
     SCALE_OUT,
+    ORIGINAL,
 )
 _PAPER_FIGURES = (8, 11, 12, 14, 15)
 # It determines the bursts of the Spotify workload. The paper's figures have the utility's default
@@ -211,9 +214,10 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
     return found
 
 
-def repeated_file(content: bytes, file_name: str, name: str) -> str:
-    """The text of a valid file with the experiment's name, so that it describes the same runs under any file name."""
-    return str(yaml.safe_dump({"name": name, **parsed(content, file_name)}, sort_keys=False, allow_unicode=True))
+def original_of(content: bytes, file: Path) -> Path | None:
+    """The record of the experiment that a valid file repeats, if any. It is not part of the definition."""
+    name = parsed(content, str(file)).get(ORIGINAL)
+    return file.parent / name if name else None
 
 
 def _excess(content: bytes) -> str:
@@ -294,6 +298,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
         yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
     if not isinstance(scale_out := given.get(SCALE_OUT, False), bool):
         yield f"{SCALE_OUT} is {scale_out!r}, expected true or false without quotes: correct it"
+    if ORIGINAL in given and not (isinstance(original := given[ORIGINAL], str) and NAME.fullmatch(original)):
+        yield f"{ORIGINAL} is {original!r}, expected the name of a file beside this one: correct or remove it"
     name = given.get("name", "x")
     if not isinstance(name, str) or not NAME.fullmatch(name):
         yield f"name is {name!r}, expected letters, digits, '.', '_' and '-': it names a directory"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The line that announces the remaining runs of an experiment."""
+"""The cost of the remaining runs of an experiment, and the line that announces them."""
 
 from __future__ import annotations
 
@@ -9,6 +9,17 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..settings.duration import parse_duration
+
+
+def with_client_usd(estimate: Mapping[str, Any], hourly_prices: Mapping[str, Any]) -> dict[str, Any]:
+    """An estimate of a plan, with the cost of its additional VMs."""
+    costs = (hours * float(hourly_prices.get(group, 0)) for group, hours in estimate["client_hours"].items())
+    return {**estimate, "client_usd": sum(costs)}
+
+
+def estimated_usd(estimate: Mapping[str, Any], hourly_usd: float) -> float:
+    """The cost of a result of `with_client_usd`, including the deployment's own."""
+    return float(hourly_usd * estimate["seconds"] / 3600 + estimate["client_usd"])
 
 
 def experiment_forecast(
@@ -30,7 +41,7 @@ def experiment_forecast(
     if not estimate["measured"]:
         line += " (a guess until the first runs have finished)"
     if hourly_usd is not None:
-        cost = hourly_usd * estimate["seconds"] / 3600 + estimate["client_usd"]
+        cost = estimated_usd(estimate, hourly_usd)
         line += f"; about ${cost:.2f}, including the ${hourly_usd:.2f} an hour that the deployment costs anyway"
         line += f". {_afterwards(hourly_usd, stop_after, moves_deadline)}"
     return line

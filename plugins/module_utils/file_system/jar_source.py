@@ -45,13 +45,13 @@ def jar_source(settings: Mapping[str, Any], tags: Mapping[str, str]) -> dict[str
     source = "" if given == NONE else given
     if stored and is_remembered:
         source, checksum = stored["source"], checksum or stored["checksum"].partition(":")[2]
-    elif source and settings["is_remote"] and not is_url(source) and (local := _local_file(source)):
+    elif source and settings["is_remote"] and not is_url(source) and (local := local_file(source)):
         source, checksum = f"{_LOCAL}{local}", _verified(local, checksum, settings["main_class"])
-    elif not is_url(source) and (local := _local_file(source)):
+    elif not is_url(source) and (local := local_file(source)):
         source = str(local)
     is_copied = is_url(source) or source.startswith((_LOCAL, UNRECORDED))
     # A remembered file may have been rebuilt or deleted since. The copy on the host is used then
-    upload = _local_file(source) if source.startswith(_LOCAL) else None
+    upload = local_file(source) if source.startswith(_LOCAL) else None
     return {
         "path": f"{_COPIES}/{checksum[:12]}.jar" if is_copied else source,
         "checksum": checksum,
@@ -72,7 +72,8 @@ def _stored(software: str, tags: Mapping[str, str]) -> Mapping[str, str] | None:
     return remembered(read_bundle(software) if software else None, tags).get(JAR)
 
 
-def _local_file(source: str) -> Path | None:
+def local_file(source: str) -> Path | None:
+    """The file on the control node that a given or recorded source names, if it exists."""
     try:
         path = Path(local_path(source.removeprefix(_LOCAL)))
         return path if path.is_file() else None

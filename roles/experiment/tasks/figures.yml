@@ -11,6 +11,10 @@
     variants: "{{ __experiment_variants }}"
   register: __experiment_end
 
+- name: Update the time, the cost and the versions for a repeat
+  ansible.builtin.import_tasks: repeat.yml
+  when: __experiment_end.plan.done > __experiment.plan.done
+
 - name: Write and print the results
   ansible.builtin.include_tasks: report.yml
   when: __experiment_end.plan.done > 0

@@ -77,12 +77,23 @@
   register: __experiment_search
   when: __experiment_file.wanted_names[driver_vm_system] | length > 0
 
-- name: Record the build and the free data memory
+- name: Query the versions of NDB and ZooKeeper
+  lambdafs.cluster._server_versions_info:
+    system: "{{ driver_vm_system }}"
+    conf_dir: "{{ driver_vm_conf_dir }}"
+    login_ca: "{{ file_system_sql_ca | default('', true) }}"
+  become: true
+  register: __experiment_servers
+
+- name: Record the build, the versions and the free data memory
   ansible.builtin.set_fact:
     __experiment_inspection:
       platform: "{{ driver_vm_system }}"
       build: "{{ lookup('lambdafs.cluster._redacted', value=__experiment_parts) }}"
       property_names: "{{ __experiment_search.names | default({}) }}"
+      versions: >-
+        {{ __experiment_servers.versions
+           | combine({} if __experiment_openwhisk is skipped else {'images': __experiment_openwhisk.images}) }}
       free_bytes: "{{ __experiment_namespace.free_bytes }}"
   vars:
     __experiment_parts: >-

@@ -27,6 +27,7 @@
     build_label: "{{ experiment_build | lambdafs.cluster._or_empty | string }}"
     property_names: "{{ __experiment_inspections | items2dict(key_name='platform', value_name='property_names') }}"
     software_tags: "{{ __lambdafs_software_tags | default({}) }}"
+    versions: "{{ __experiment_versions }}"
     write_only_deployments: "{{ lambdafs_write_only_deployments }}"
     clients:
       lambdafs: "{{ __experiment_groups_found.client_lambdafs }}"
@@ -153,20 +154,7 @@
     dest: "{{ __experiment.folder }}/experiment.json"
     mode: "0644"
 
-- name: Create the directory for the files that repeat the experiment
-  ansible.builtin.file:
-    path: "{{ __experiment.folder }}/repeat"
-    state: directory
-    mode: "0755"
-
-- name: Save the experiment's file
-  ansible.builtin.copy:
-    content: "{{ __experiment.repeated_file }}"
-    dest: "{{ __experiment.folder }}/repeat/experiment.yml"
-    mode: "0644"
-
-- name: Save the settings that repeat the experiment
-  ansible.builtin.copy:
-    content: "{{ lookup('lambdafs.cluster._experiment_settings', definition=__experiment.definition) }}"
-    dest: "{{ __experiment.folder }}/repeat/settings.yml"
-    mode: "0644"
+- name: Save the files and the settings that repeat the experiment
+  ansible.builtin.import_tasks: repeat.yml
+  vars:
+    __experiment_shared_settings: "{{ lookup('lambdafs.cluster._experiment_settings', definition=__experiment.definition) }}"

@@ -50,6 +50,9 @@ __experiment_scratch_file: "{{ __experiment_folder }}/scratch-directories.txt"
 # What inspect.yml has found on the drivers
 __experiment_inspections: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_inspection') | select('defined') }}"
 __experiment_builds: "{{ __experiment_inspections | items2dict(key_name='platform', value_name='build') }}"
+__experiment_versions: >-
+  {{ {'collection': lookup('community.general.collection_version', 'lambdafs.cluster')}
+     | combine(__experiment_inspections | map(attribute='versions')) }}
 __experiment_peak: >-
   {{ __experiment.plan | lambdafs.cluster._peak_instances(__experiment_groups, __experiment_group_limits, _preflight_account) }}
 __experiment_group_limits:

@@ -12,12 +12,9 @@ from ansible.template import Templar, trust_as_template
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import benchmark_workload
 from ansible_collections.lambdafs.cluster.plugins.module_utils.common.java_value import as_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
-    ExperimentError,
-    read_experiment,
-    repeated_file,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError, read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.repeat_file import repeated_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tables import table_of
 from hypothesis import given, seed, settings
@@ -51,9 +48,11 @@ def written(text):
 @pytest.mark.parametrize("typed", TYPED)
 def test_a_value_arrives_as_typed_also_in_a_repeat(place, typed):
     text = PLACES[place].replace("VALUE", typed)
-    repeated = repeated_file(text.encode(), "x.yml", "x")
-    assert written(text) == written(repeated) == typed.strip("'\"")
-    assert read_experiment(repeated.encode(), "y.yml") == read_experiment(text.encode(), "x.yml")
+    assert written(text) == typed.strip("'\"")
+    definition = read_experiment(text.replace("a.b", "serverless.mine").encode(), "x.yml")
+    repeated, omitted = repeated_file(definition, {})
+    assert (read_experiment(repeated.encode(), "y.yml") == definition) == (not omitted)
+    assert not omitted or typed in ("1:30", "0x10", "'1_000'", "2027-01-09")
 
 
 @pytest.mark.parametrize("place", PLACES)
