@@ -139,6 +139,8 @@ def _summary_of(result: Result, metrics: Mapping[str, str]) -> dict[str, Any]:
         return {}
     new, file = result.summary.new_content(result.outcome["operations"]), result.summary.file
     content: dict[str, Any] = json.loads(new or (file.read_bytes() if file.exists() else "{}"))
+    if content and result.summary.latencies() is None:  # the run's files have disproved them
+        content["parts"].pop("latencies", None)
     if METRICS in content.get("parts", {}):
         counters = result.summary.counters().items()
         content["parts"][METRICS] = [{**one, "sha256": expression_sha256(metrics[name])} for name, one in counters]

@@ -59,8 +59,7 @@ class Summary:
         self._folder, self._manifest = folder, manifest
         self._plan, labels = manifest.get("plan") or {}, manifest["labels"]
         self._is_workload = labels.get("benchmark") == "random_workload" and bool(labels.get("repetition"))
-        self._outcome_checksum = _checksum(manifest["outcome"])
-        self._stored = _read(self.file, self._outcome_checksum)
+        self._stored = _read(self.file, _checksum(manifest["outcome"]))
         self._parts: dict[str, Any] = dict(self._stored.get("parts", {}))
         self._gaps: dict[str, str] = {}
         self._has_unproven_latencies = "latencies" in self._parts and _PROVEN not in self._parts
@@ -113,13 +112,8 @@ class Summary:
             self.counters()
         if self._parts == self._stored.get("parts", {}):
             return None
-        content = {
-            "format": _FORMAT,
-            "outcome_checksum": self._outcome_checksum,
-            "operations": operations,
-            "parts": dict(sorted(self._parts.items())),
-        }
-        return f"{json.dumps({**content, 'checksum': _checksum(content)})}\n".encode()
+        content = {"format": _FORMAT, "operations": operations, "parts": dict(sorted(self._parts.items()))}
+        return bound_summary(content, self._manifest["outcome"])
 
     def _part(self, name: str, reduce: Callable[[], Any]) -> Any:
         if name not in self._parts and name not in self._gaps:

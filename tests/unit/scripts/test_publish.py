@@ -227,6 +227,21 @@ def test_the_results_of_each_release_keep_their_numbers(tmp_path, main, release)
     assert column(tmp_path / "copy", "system") == column(source, "system")
 
 
+def test_a_summary_of_a_part_of_the_samples_stays_rejected(tmp_path, main):
+    source = store_experiment(
+        tmp_path / "mine", ONE_RUN.replace("stat", "{random_workload: {workload_duration_ms: 2000}}")
+    )
+    (result,) = read_results(source)
+    summary = json.loads(result.summary.new_content(result.outcome["operations"]))
+    summary["parts"] = {name: summary["parts"][name] for name in ("trials", "load")} | {
+        "latencies": {"read": [[50, 1]]}
+    }
+    result.summary.file.write_bytes(bound_summary(summary, result.manifest["outcome"]))
+    next(result.folder.glob("*/*/getBlockLocations.txt")).unlink()
+    assert "lack the files" in main(source, "--publish", tmp_path / "copy")
+    assert column(tmp_path / "copy", "latency_mean_ms") == [""]
+
+
 def test_the_published_file_of_an_earlier_release_is_an_experiment(tmp_path, main):
     source = measure(tmp_path / "mine", ONE_RUN)
     (source / "repeat").mkdir()
