@@ -91,6 +91,8 @@ _TEXTS = {
     # The experiment
     r"systems?|platform": _SYSTEM,
     r"^declared_properties": _PROPERTY,
+    r"^original": r"original\.json",
+    r"^variants/\*/(?:jar|software)": r"jars/[0-9a-f]{12}\.jar|~/bundle(?:-\d{1,2})?",
     r"^operations|benchmark|benchmark_name": "|".join(BENCHMARKS),
     r"spread": "same|different",
     r"distribution": "UNIFORM|PARETO|POISSON|ZIPF",

@@ -115,7 +115,13 @@ class _Copy:
         outcome = {**result.outcome, "completeness_checked": True}
         upgraded = {**upgraded_manifest(stored, definition), "outcome": outcome}
         settings = {key: one for key, one in stored.get("settings", {}).items() if key not in _REPEATED}
-        manifest = self._harmless(f"{RUNS}/*/{MANIFEST}", {**upgraded, "settings": settings})
+        # Up to release 0.10.0, only the path of an archive shows NDB's version
+        ndb = result.testbed["ndb"].partition(" ")[2]
+        upgraded |= {
+            "settings": settings,
+            "versions": {**(stored.get("versions") or {}), **({"ndb": ndb} if ndb else {})},
+        }
+        manifest = self._harmless(f"{RUNS}/*/{MANIFEST}", upgraded)
         self.files[f"{RUNS}/{name}/{MANIFEST}"] = _json(manifest)
         if content := _summary_of(result, metrics):
             summary = self._harmless(f"{RUNS}/*/{SUMMARY}", content)
@@ -172,7 +178,7 @@ def _omitted_files(source: Path, results: Sequence[Result]) -> Iterator[str]:
         yield f"{EARLIER}: all earlier reports"
     known = {DEFINITION, RUNS, REPEAT, EARLIER, *(file.relative_to(source).parts[0] for file in stored_files(source))}
     if others := sum(path.name not in known for path in source.iterdir()):
-        yield f"other files and directories beside {DEFINITION}: {others}"
+        yield f"*: {others} of the files and directories, which are not part of the results"
 
 
 def _check_same(original: Sequence[Row], copied: Sequence[Row], source: Path) -> None:

@@ -18,8 +18,8 @@ from .repeat_record import RECORD
 from .shared_settings import OMISSION
 from .variants import JAR, SOFTWARE, VARIANTS
 
-_HEADER = "# Repeats the experiment; README.md has the commands. Each run of the experiment rewrites this file\n"
-_FOOTER = (
+FILE_HEADER = "# Repeats the experiment; README.md has the commands. Each run of the experiment rewrites this file\n"
+FILE_FOOTER = (
     f"# The builds must have the checksums in this file. To measure others, remove the key\n{ORIGINAL}: {RECORD}\n"
 )
 
@@ -51,4 +51,4 @@ def repeated_file(definition: Definition, paths: Mapping[str, Mapping[str, str]]
         content[DECLARED] = declared
     notes = "".join(f"{OMISSION}{name}\n" for name in harmless.omitted)
     text = yaml.safe_dump(content, sort_keys=False, allow_unicode=True)
-    return f"{_HEADER}{notes}{text}{_FOOTER}", harmless.omitted
+    return f"{FILE_HEADER}{notes}{text}{FILE_FOOTER}", harmless.omitted

@@ -38,7 +38,9 @@ _TUNING = re.compile(
     r"|_namenode_(kind|main)$"
 )
 OMISSION = "# Omitted, because it is not known to be harmless: "
-_HEADER = "# The sizes and the tuning of the deployment that this experiment last ran on. Each run rewrites this file\n"
+SETTINGS_HEADER = (
+    "# The sizes and the tuning of the deployment that this experiment last ran on. Each run rewrites this file\n"
+)
 
 
 def shared_names(options: Mapping[str, Mapping[str, Any]], definition: Definition) -> set[str]:
@@ -68,4 +70,4 @@ def settings_file(settings: Mapping[str, Any], redactor: Redactor) -> str:
     """The text of the file. It lacks each Secret, what the redactor finds, and whatever is not known to be harmless."""
     kept = harmless_part(redactor.values(dict(sorted(settings.items()))))
     notes = "".join(f"{OMISSION}{name}\n" for name in kept.omitted)
-    return f"{_HEADER}{notes}{yaml.safe_dump(kept.value, sort_keys=False, allow_unicode=True)}"
+    return f"{SETTINGS_HEADER}{notes}{yaml.safe_dump(kept.value, sort_keys=False, allow_unicode=True)}"

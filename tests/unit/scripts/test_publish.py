@@ -23,7 +23,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.shared
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.summary import bound_summary
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.role_options import ROLES, read_role_options
 
+from tests.e2e.services.builds import write_jar
 from tests.repository import ROOT, load_program
+from tests.unit.plugins.action.test_experiment_repeat import TWO_JARS, Deployment
 from tests.unit.raw_results import store_experiment
 from tests.unit.scripts.record_results import unpack
 from tests.unit.stored_experiments import column, measure, without_figures
@@ -251,6 +253,30 @@ def test_the_published_file_of_an_earlier_release_is_an_experiment(tmp_path, mai
     content = (tmp_path / "copy/repeat/experiment.yml").read_bytes()
     prepare = read_experiment(content, "mine.yml")["prepare"]
     assert (prepare["subtree_root"], prepare["threads"], b"node7" in content) == ("/benchmark", 2, False)
+
+
+def test_the_copy_repeats_the_same_builds(tmp_path, main):
+    author, colleague, copy = Deployment(tmp_path / "author"), Deployment(tmp_path / "colleague"), tmp_path / "copy"
+    write_jar(author.directory / "private/slow.jar", 7)
+    author.measure(author.file(TWO_JARS))
+    assert main(author.repeat.parent, "--publish", copy) is None
+    assert contents(copy / "repeat") == contents(author.repeat)
+    assert colleague.plan(copy / "repeat/experiment.yml")["definition"] == read_definition(copy)
+    for name in ("README.md", "experiment.yml"):
+        with (author.repeat / name).open("a", encoding="utf-8") as stream:
+            stream.write("# ask alice\n")
+    assert main(author.repeat.parent, "--publish", copy) is None
+    assert ("alice" in str(contents(copy)), b"repeat/README.md: " in contents(copy)["omitted.txt"]) == (False, True)
+    assert colleague.plan(copy / "repeat/experiment.yml")["definition"] == read_definition(copy)
+
+
+def test_the_versions_of_ndb_that_only_a_path_shows_stay_separate_series(tmp_path, main):
+    source = store_experiment(tmp_path / "mine", ONE_RUN.replace("1", "2"))
+    for minor, file in enumerate(sorted(source.glob("runs/*/manifest.json"))):
+        archive = {"ndb_common_archive": f"/users/alice/mysql-cluster-9.{minor}.0-linux.tar.gz"}
+        edit(file, lambda manifest, archive=archive: manifest["settings"].update(archive))
+    assert main(source, "--publish", tmp_path / "copy") is None
+    assert column(tmp_path / "copy", "testbed") == ["NDB 9.0.0", "NDB 9.1.0"]
 
 
 def test_a_later_copy_replaces_only_the_files_of_the_last_one(tmp_path, main):
