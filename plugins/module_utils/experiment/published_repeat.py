@@ -17,6 +17,7 @@ from .repeat_file import FILE_FOOTER, FILE_HEADER
 from .repeat_readme import SETTINGS_FILE
 from .repeat_record import RECORD, read_record
 from .shared_settings import OMISSION, SETTINGS_HEADER
+from .variants import JAR, SOFTWARE, VARIANTS
 
 _OWN_COMMENTS = frozenset(f"{FILE_HEADER}{FILE_FOOTER}{SETTINGS_HEADER}".splitlines())
 
@@ -51,7 +52,12 @@ def published_repeat(directory: Path) -> tuple[dict[str, bytes], list[str]]:
 def _filtered(file: Path) -> tuple[bytes, list[str]]:
     """The harmless part of a YAML file, and its omissions. It loses the comments that a user has added."""
     content = file.read_bytes()
-    kept = harmless_part(parsed(content, str(file)))
+    given = parsed(content, str(file))
+    kept = harmless_part(given)
+    # Without its path, a variant would measure the deployed build. With this one, the file is rejected
+    for name, variant in given.get(VARIANTS, {}).items():
+        for key in sorted({JAR, SOFTWARE}.intersection(variant or ())):
+            kept.value[VARIANTS][name].setdefault(key, "omitted")
     text = yaml.safe_dump(kept.value, sort_keys=False, allow_unicode=True)
     lines = content.decode("utf-8-sig", errors="replace").splitlines()
     notes = [line for line in lines if line.startswith(OMISSION)]

@@ -247,11 +247,13 @@ def test_a_summary_of_a_part_of_the_samples_stays_rejected(tmp_path, main):
 def test_the_published_file_of_an_earlier_release_is_an_experiment(tmp_path, main):
     source = measure(tmp_path / "mine", ONE_RUN)
     (source / "repeat").mkdir()
-    text = f"{ONE_RUN}\nprepare: {{subtree_root: /alice, threads: 2}}  # on node7"
+    text = f"{ONE_RUN}\nprepare: {{subtree_root: /alice, threads: 2}}  # on node7\n"
+    text += "variants: {baseline: , mine: {jar: /alice/a.jar}}"
     (source / "repeat/experiment.yml").write_text(text, encoding="utf-8")
     assert main(source, "--publish", tmp_path / "copy") is None
     content = (tmp_path / "copy/repeat/experiment.yml").read_bytes()
-    prepare = read_experiment(content, "mine.yml")["prepare"]
+    prepare, variants = map(read_experiment(content, "mine.yml").get, ("prepare", "variants"))
+    assert variants == {"baseline": {}, "mine": {"jar": "omitted"}}
     assert (prepare["subtree_root"], prepare["threads"], b"node7" in content) == ("/benchmark", 2, False)
 
 
