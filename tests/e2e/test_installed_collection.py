@@ -235,7 +235,11 @@ def test_a_colleague_repeats_the_experiment_in_an_empty_account(
         project.shell(measure).rejected("variant slow", Path(slow).stem)
         shutil.copy(published / "repeat" / slow, copy / "repeat" / slow)
 
-        assert "original" not in " ".join(project.shell(measure).succeeded().warnings_without_setting)
+        repeated = project.shell(
+            "ansible-playbook playbooks/experiment.yml -e @copy/repeat/settings.yml"
+            " -e experiment_file=copy/repeat/experiment.yml -e experiment_dir=~/repeat"
+        ).succeeded()
+        assert [line for line in repeated.warnings_without_setting if "original" in line] == []
         assert conditions(colleague.home / "repeat/knob") == conditions(published)
         assert project.shell(draw).succeeded().output.count("slow") > 1
 
