@@ -140,7 +140,7 @@ def _sum(totals: Sequence[tuple[_Total, bool]]) -> dict[str, Any]:
     gaps = Counter(total.gap for total, _has_start in totals if total.gap)
     counted = [(total.last, total.before, has_start) for total, has_start in totals if total.last is not None]
     gaps["no_baseline"] = sum(before is None and not has_start for _last, before, has_start in counted)
-    gaps["unmatched"] = int(not counted)
+    gaps["unmatched"] = int(not counted and not +gaps)
     if +gaps:
         return {"value": None, "gaps": dict(+gaps)}
     value = round(sum(last - (before or 0) for last, before, _has_start in counted), 6)

@@ -32,7 +32,9 @@ from .directory import (
 )
 from .earlier_formats import reported_samples, upgraded_manifest, upgraded_outcome
 from .file import ExperimentError
+from .manifest_shape import RUN_MANIFEST
 from .metrics import METRICS
+from .shapes import shape_problems
 from .summary import SUMMARY, Summary
 from .testbeds import testbed_of
 
@@ -57,6 +59,7 @@ NEEDED = (
     COLLECTED,
 )
 RESTORE_RUN = "restore it, or move the run's directory away to continue without that run"
+_SHOWN_PROBLEMS = 3
 
 
 @dataclass(frozen=True)
@@ -99,7 +102,7 @@ class Result:
     def metric_gaps(self) -> Mapping[str, str]:
         """The reason for each metric without a value."""
         gaps = {name: counter["gaps"] for name, counter in self.summary.counters().items()}
-        return {name: next(text for gap, text in GAPS.items() if gap in own) for name, own in gaps.items() if own}
+        return {name: "; ".join(GAPS.get(gap, gap) for gap in own) for name, own in gaps.items() if own}
 
     @property
     def warmup_trials(self) -> int:
@@ -178,6 +181,8 @@ def _read_manifest(file: Path) -> Mapping[str, Any] | None:
         found = None
     if not isinstance(found, dict) or not all(isinstance(found.get(key), dict) for key in ("labels", "outcome")):
         raise ExperimentError([f"{file} is damaged, expected JSON with the run's labels and outcome: {RESTORE_RUN}"])
+    if problems := list(shape_problems(found, RUN_MANIFEST)):
+        raise ExperimentError([f"{file}: {problem}: correct it" for problem in problems[:_SHOWN_PROBLEMS]])
     return found
 
 
