@@ -71,7 +71,8 @@ def test_the_documented_commands_draw_the_results(tmp_path):
     figure = (tmp_path / "paper/figure.svg").read_text(encoding="utf-8")
     assert ("λFS with batching" in figure, "λFS, baseline" in figure, "modified" in figure) == (True, True, False)
     assert column(tmp_path / "both", "experiment") == ["compare", "compare", "again"]
-    assert sorted(column(tmp_path / "limit", "axis_value")) == ["1", "1", "2", "2", "3", "3"]
+    assert column(tmp_path / "published", "latency_p99_ms") == column(tmp_path / "drawn", "latency_p99_ms")
+    assert set(column(tmp_path / "drawn", "missing")) == {""}
 
 
 @pytest.mark.slow
