@@ -12,6 +12,7 @@ from ..ndb.sql_connection import PYMYSQL_ERROR, SqlError, SqlServer, text
 from ..zookeeper.view import Address, query_servers
 from .hopsfs_client_config import WrongConfig, read_client_config, read_database_config
 
+# A version has the form "mysql-9.7.4 ndb-9.7.4"
 _DATA_NODES = "SELECT DISTINCT node_version FROM ndbinfo.processes WHERE node_type = 'NDB'"
 _TIMEOUT = 5
 
@@ -27,7 +28,7 @@ def _ndb(conf_dir: Path, login_ca: str) -> str:
         return ""
     try:
         with closing(SqlServer(read_database_config(conf_dir).login(login_ca, _TIMEOUT))) as server:
-            return _joined(text(version).removeprefix("ndb-") for (version,) in server.query(_DATA_NODES))
+            return _joined(text(version).rpartition("ndb-")[2] for (version,) in server.query(_DATA_NODES))
     except (SqlError, WrongConfig):
         return ""
 

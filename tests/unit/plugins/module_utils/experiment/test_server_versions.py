@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import rows_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.server_versions import server_versions
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import server_versions as versions
 
 from tests.unit.stored_experiments import measure
 
@@ -41,5 +42,12 @@ def test_only_a_known_difference_of_the_servers_splits_a_series(tmp_path, earlie
 
 
 def test_a_version_that_cannot_be_queried_is_unknown(tmp_path):
-    assert server_versions("lambdafs", str(tmp_path), "") == {"ndb": "", "zookeeper": ""}
-    assert server_versions("hopsfs", str(tmp_path), "") == {"ndb": ""}
+    assert versions.server_versions("lambdafs", str(tmp_path), "") == {"ndb": "", "zookeeper": ""}
+    assert versions.server_versions("hopsfs", str(tmp_path), "") == {"ndb": ""}
+
+
+def test_the_versions_of_the_data_nodes_are_parsed(monkeypatch):
+    rows = [("mysql-9.7.4 ndb-9.7.4",), (b"mysql-8.4.7 ndb-8.4.7",)]
+    monkeypatch.setattr(versions, "read_database_config", Mock())
+    monkeypatch.setattr(versions, "SqlServer", lambda _login: Mock(query=Mock(return_value=rows)))
+    assert versions.server_versions("hopsfs", "", "") == {"ndb": "8.4.7+9.7.4"}
