@@ -31,11 +31,7 @@ def _diff(changes: Changes) -> list[dict[str, str]]:
         {"before_header": str(file), "after_header": str(file), "before": stored_text(file), "after": text}
         for file, text in changes.texts.items()
     ]
-    jars = [
-        *(f"Copy {source} to {file}" for file, source in changes.jars.items()),
-        *map("Delete {}".format, changes.stale),
-    ]
-    return [*texts, *({"prepared": f"{line}\n"} for line in jars)]
+    return [*texts, *({"prepared": f"Copy {source} to {file}\n"} for file, source in changes.jars.items())]
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -72,4 +68,4 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"failed": True, "msg": msg}
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
-        return result | {"changed": bool(changes.jars or changes.texts or changes.stale)}
+        return result | {"changed": bool(changes.jars or changes.texts)}

@@ -10,7 +10,7 @@ short_description: Internal. Write the directory that repeats an experiment
 description:
   - C(repeat/) gets the experiment's file, the settings, the user's jars, a record of the builds and versions, and a
     README with the commands.
-  - A recorded jar that nothing refers to any more is deleted. The user's own files stay.
+  - It deletes nothing, and keeps a README that the user has edited.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:

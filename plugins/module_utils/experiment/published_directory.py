@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ..common.advice import abridged
 from ..common.checksums import sha256_of
-from .directory import write_result
+from .directory import RUNS, write_result
 from .file import ExperimentError
 
 _RECORD, _FILES = "published.json", "published_files"
@@ -34,7 +34,7 @@ def update_directory(target: Path, files: Mapping[str, bytes]) -> None:
     """Write the files that differ, and delete those that only an earlier copy had. Other files stay.
 
     Raises:
-        ExperimentError: that would replace a file of the user, or follow a link. Nothing has changed then.
+        ExperimentError: that would replace a user's file or another copy, or follow a link. Nothing has changed then.
     """
     recorded = _recorded(target / _RECORD)
     checksums = {name: hashlib.sha256(content).hexdigest() for name, content in sorted(files.items())}
@@ -53,6 +53,11 @@ def update_directory(target: Path, files: Mapping[str, bytes]) -> None:
                 f"{target} has its own or an edited {abridged(foreign, _SHOWN_FILES)}, expected only files of a"
                 " published copy under these names: move them away, or name another directory"
             ]
+        )
+    runs = {name for name in own if name.startswith(f"{RUNS}/")}
+    if runs and runs.isdisjoint(files):
+        raise ExperimentError(
+            [f"{target} is the copy of other runs, expected to update a copy: name another directory"]
         )
     for name in sorted(own - {*checksums, _RECORD}):
         (target / name).unlink()

@@ -5,9 +5,7 @@
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -29,8 +27,6 @@ from .repeat_record import RECORD, VERSIONS, Build, Record, described_build, rea
 from .results import Result, read_results
 from .testbeds import SERVERS
 from .variants import JAR, SOFTWARE, VARIANTS
-
-_JAR_PATH = re.compile(r"jars/[0-9a-f]{12}\.jar")
 
 
 @dataclass(frozen=True)
@@ -61,21 +57,15 @@ class Changes:
     Attributes:
         jars: the source of each jar to copy.
         texts: the content of each file to write. The record is last.
-        stale: the recorded jars that nothing refers to any more.
     """
 
     jars: Mapping[Path, Path]
     texts: Mapping[Path, str]
-    stale: Sequence[Path]
 
     def apply(self) -> None:
-        """Change the files. The record of a stale jar outlasts it, so an interruption leaves none behind."""
+        """Write the files. An earlier jar stays, because it may be the only copy of what its runs measured."""
         for file, source in self.jars.items():
             write_result(file, source.read_bytes())
-        for file in self.stale:
-            file.unlink()
-            with suppress(OSError):  # it has other files
-                file.parent.rmdir()
         for file, text in self.texts.items():
             write_result(file, text.encode())
 
@@ -110,11 +100,9 @@ def changes_for(experiment: Experiment, settings: str | None) -> Changes:
     record = replace(record, files={README: hashlib.sha256(readme.encode()).hexdigest(), **record.files})
     is_users = _checksum(directory / README) not in ("", stored.files.get(README))
     texts = {REPEATED_FILE: file, SETTINGS_FILE: settings, README: None if is_users else readme, RECORD: record.text()}
-    stale = (name for name in stored.files if name not in record.files and _JAR_PATH.fullmatch(name))
     return Changes(
         {copy: source for one, source in sources.items() if source != (copy := directory / jar_path(one))},
         {directory / name: text for name, text in texts.items() if text not in (None, stored_text(directory / name))},
-        [directory / name for name in stale if _checksum(directory / name) == stored.files[name]],
     )
 
 
@@ -130,7 +118,7 @@ def _checksum(file: Path) -> str:
 def _stored_record(directory: Path) -> Record:
     try:
         return read_record(directory / RECORD)
-    except ExperimentError:  # without a record, no file is deleted
+    except ExperimentError:  # without a record, a README counts as the user's
         return Record()
 
 

@@ -15,7 +15,7 @@ from typing import Any
 from ..aws.prices import Prices
 from ..common.advice import file_advice
 from .captions import renamed
-from .directory import DISTRIBUTION_TABLE, EARLIER, MANIFEST, TABLE, stored_manifest, write_result
+from .directory import DISTRIBUTION_TABLE, EARLIER, MANIFEST, RUNS, TABLE, stored_manifest, write_result
 from .distributions import distribution_images, distribution_table
 from .figure import figure_problem, files_of
 from .file import ExperimentError, require_scipy
@@ -45,7 +45,7 @@ class Report:
 
     Attributes:
         files: the content of each file.
-        before: the previous content of those that change.
+        before: the previous content of those that change, in the order in which they are written.
         outdated: the files of the previous report that no longer have data.
         kept: the files that preserve the previous report, if it has numbers or edits that this one lacks.
         notice: says where those remain, and which edited captions stay; empty if there are none.
@@ -73,7 +73,7 @@ class Report:
             write_result(file, content)
         for file in self.outdated:
             file.unlink()
-        for file in reversed(list(self.before)):  # the manifest first, which shows whose the others are
+        for file in self.before:
             write_result(file, self.files[file])
         return store_summaries(self.summaries)
 
@@ -91,6 +91,10 @@ def draw_report(
         ExperimentError: see require_scipy, report_of and renamed; or other files than a report would be replaced.
     """
     require_scipy()
+    if (path / RUNS).is_dir() and path.resolve() not in (directory.resolve() for directory in directories):
+        raise ExperimentError(
+            [f"{path} has the runs of another experiment, expected not to replace its report: name another directory"]
+        )
     try:
         return _draw(directories, path, prices, names or {})
     except OSError as error:
@@ -124,7 +128,8 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
         *(path / name for name in optional if name not in contents and path / name in own),
     ]
     drawn, checksums = previous.get(CHECKSUMS, {}), {name: checksum(content) for name, content in contents.items()}
-    edited = edited_files(path)
+    # An interrupted drawing has left some files as they are drawn now
+    edited = edited_files(path, checksums)
     captions = [name for name in contents if name.endswith("-caption.txt") and path / name in edited]
     staying = [path / name for name in captions if checksums[name] == drawn[name]]
     replaced = {*outdated, *(path / name for name in contents)} - {*staying}
@@ -136,17 +141,22 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     record = {
         "panels": panels,
         "files": sorted({*contents, *remaining, MANIFEST} - {*panels}),
-        CHECKSUMS: dict(sorted(({name: drawn[name] for name in remaining if name in drawn} | checksums).items())),
+        CHECKSUMS: {
+            name: checksums.get(name) or drawn.get(name) or checksum((path / name).read_bytes())
+            for name in sorted({*contents, *remaining} - {MANIFEST})
+        },
     }
     contents[MANIFEST] = (json.dumps(manifest | record, indent=2, ensure_ascii=False) + "\n").encode()
     files = {path / name: content for name, content in contents.items()}
     found = {file: file.read_bytes() if file.is_file() else b"" for file in files if file not in staying}
-    before = {file: content for file, content in found.items() if content != files[file]}
+    # The first manifest shows whose the other files are. A later one must not list a checksum before its file has it
+    order = sorted(found, key=lambda file: (file.name == MANIFEST) == bool(previous))
+    before = {file: found[file] for file in order if found[file] != files[file]}
     replaced_files = [file for file in before if file.exists()]
     if not previous and (foreign := [file.name for file in replaced_files]):
         problem = f"{path} has {', '.join(foreign)} but no report's {MANIFEST}, expected to replace only a report"
         raise ExperimentError([f"{problem}: move these files away, and run again"])
-    if "files" in previous and (foreign := [str(file) for file in replaced_files if file not in own]):
+    if foreign := [str(file) for file in replaced_files if file not in own]:
         problem = f"The last report has not written {', '.join(foreign)}, expected to replace only its files"
         raise ExperimentError([f"{problem}: move these files away, and run again"])
     return Report(

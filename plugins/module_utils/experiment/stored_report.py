@@ -107,11 +107,15 @@ def checksum(content: bytes) -> str:
     return hashlib.sha256(content.removeprefix(codecs.BOM_UTF8).replace(b"\r\n", b"\n")).hexdigest()
 
 
-def edited_files(directory: Path) -> list[Path]:
-    """The files of the report in a directory that are no longer as they were drawn."""
+def edited_files(directory: Path, new: Mapping[str, str]) -> list[Path]:
+    """The files of the report in a directory that have neither their recorded checksum nor their `new` one."""
     drawn = stored_manifest(directory).get(CHECKSUMS, {})
-    checksums = {file: drawn.get(file.relative_to(directory).as_posix()) for file in stored_files(directory)}
-    return [file for file, own in checksums.items() if own and own != checksum(file.read_bytes())]
+    names = {file: file.relative_to(directory).as_posix() for file in stored_files(directory)}
+    return [
+        file
+        for file, name in names.items()
+        if name in drawn and checksum(file.read_bytes()) not in (drawn[name], new.get(name))
+    ]
 
 
 def keep_report(directory: Path, contents: Mapping[str, bytes], edited: Sequence[Path], *, has_lost: bool) -> Kept:

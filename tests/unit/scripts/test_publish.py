@@ -305,3 +305,10 @@ def test_the_results_are_never_changed(tmp_path, main, target):
     before = contents(tmp_path)
     assert "name another" in main(source, "--publish", tmp_path / target)
     assert contents(tmp_path) == before
+
+
+def test_the_copy_of_another_experiment_stays(tmp_path, main):
+    assert main(ROOT / "docs/examples/cache", "--publish", tmp_path / "copy") is None
+    before = contents(tmp_path / "copy")
+    assert "other runs" in main(measure(tmp_path / "other", "operations: stat"), "--publish", tmp_path / "copy")
+    assert contents(tmp_path / "copy") == before

@@ -216,16 +216,17 @@ def test_check_mode_writes_nothing_and_a_repeat_in_place_changes_nothing(author)
     assert (again["plan"]["left"], author.write(again)) == (0, {"changed": False, "diff": []})
 
 
-def test_only_recorded_jars_are_removed_and_the_users_files_stay(author):
+def test_an_earlier_jar_and_the_users_files_stay(author):
     author.measure(author.file(TWO_JARS))
-    (stale,) = author.repeat.glob("jars/*")
+    (earlier,) = author.repeat.glob("jars/*")
     own = {"README.md": b"My notes", "notes.txt": b"More", "jars/0123456789ab.jar": b"Mine"}
     for name, content in own.items():
         (author.repeat / name).write_bytes(content)
     rebuilt = write_jar(author.directory / "private/slow.jar", 8)
     author.measure(author.file(TWO_JARS))
     current = author.repeat / f"jars/{sha256_of(rebuilt)[:12]}.jar"
-    assert (stale.exists(), current.read_bytes()) == (False, rebuilt.read_bytes())
+    assert earlier.exists()
+    assert current.read_bytes() == rebuilt.read_bytes()
     own[f"jars/{current.name}"] = write_jar(current, 9).read_bytes()
     author.measure(author.file(PLAIN))
     assert own.items() <= files(author.repeat).items()

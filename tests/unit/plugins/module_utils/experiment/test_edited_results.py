@@ -78,10 +78,47 @@ def test_an_edited_panel_without_data_is_kept(directory, monkeypatch):
     assert not (directory / PANEL).exists()
 
 
-def test_a_report_without_checksums_may_have_edits_and_is_kept_silently(directory):
+def remove_from_manifest(directory, *keys):
     manifest = json.loads((directory / "manifest.json").read_text(encoding="utf-8"))
-    del manifest["checksums"]
-    (directory / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
+    content = json.dumps({key: value for key, value in manifest.items() if key not in keys})
+    (directory / "manifest.json").write_text(content, encoding="utf-8")
+
+
+def test_a_users_panel_beside_a_report_of_an_early_release_is_not_replaced(directory):
+    remove_from_manifest(directory, "checksums", "files", "panels")
+    mine = edit(directory / PANEL)
+    with pytest.raises(ExperimentError, match=PANEL):
+        draw(directory)
+    assert (directory / PANEL).read_bytes() == mine
+
+
+def test_an_edit_after_a_drawing_without_matplotlib_is_kept(directory, monkeypatch):
+    remove_from_manifest(directory, "checksums")
+    with monkeypatch.context() as without:
+        without.setattr(report_files, "_figures", lambda _rows: {})
+        without.setattr(report_files, "figure_problem", lambda: "no matplotlib")
+        draw(directory)
+    edited = edit(directory / PANEL)
+    draw(directory)
+    assert (directory / "earlier/2" / PANEL).read_bytes() == edited
+
+
+@pytest.mark.parametrize("written", range(1, 6))
+def test_an_interrupted_drawing_leaves_no_file_that_counts_as_edited(directory, written):
+    report = draw_report([measure(directory, FILE.format(2), "mine")], directory)
+    for file in list(report.before)[:written]:
+        file.write_bytes(report.files[file])
+    assert draw(directory).notice == ""
+    assert (directory / CAPTION).read_bytes() == b"4 runs\n"
+
+
+def test_the_report_of_another_experiment_is_not_replaced(directory):
+    with pytest.raises(ExperimentError, match="runs of another experiment"):
+        draw_report([measure(directory.with_name("two"), FILE.format(1))], directory)
+
+
+def test_a_report_without_checksums_may_have_edits_and_is_kept_silently(directory):
+    remove_from_manifest(directory, "checksums")
     edited = edit(directory / CAPTION)
     assert [draw(directory).notice for _again in range(2)] == ["", ""]
     assert [file.read_bytes() for file in directory.glob(f"earlier/*/{CAPTION}")] == [edited]
