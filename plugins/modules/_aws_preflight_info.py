@@ -96,6 +96,14 @@ options:
     type: list
     elements: str
     default: []
+  vpc_id:
+    description: ID of an existing VPC to deploy into. The module checks its DNS servers.
+    type: str
+    default: ''
+  vpc_name:
+    description: Name of the VPC to deploy into without O(vpc_id) and O(subnet_ids).
+    type: str
+    default: ''
   single_zone:
     description: Whether all instances except the core nodes of EKS run in the first of O(subnet_ids).
     type: bool
@@ -140,8 +148,9 @@ options:
     type: str
     default: ''
   eks_public_cidrs:
-    description: >-
-      CIDR blocks allowed on the public Kubernetes API endpoint. The module warns if they allow all addresses.
+    description:
+      - CIDR blocks allowed on the public Kubernetes API endpoint. The module warns if they allow all addresses.
+      - They must admit the nodes if those cannot use the private endpoint.
     type: list
     elements: str
     default: []
@@ -240,6 +249,8 @@ ARGUMENT_SPEC = {
     },
     "availability_zones": {"type": "list", "elements": "str", "default": []},
     "subnet_ids": {"type": "list", "elements": "str", "default": []},
+    "vpc_id": {"type": "str", "default": ""},
+    "vpc_name": {"type": "str", "default": ""},
     "single_zone": {"type": "bool", "default": True},
     "zone_count": {"type": "int", "default": 2},
     "ubuntu_release": {"type": "str", "default": ""},
@@ -268,6 +279,8 @@ def examine_account(module: AnsibleAWSModule) -> Report:
         tiers=[Tier(**tier) for tier in params["tiers"]],
         zones=params["availability_zones"],
         subnet_ids=params["subnet_ids"],
+        vpc_id=params["vpc_id"],
+        vpc_name=params["vpc_name"],
         single_zone=params["single_zone"],
         zone_count=params["zone_count"],
         ubuntu_release=params["ubuntu_release"],

@@ -21,6 +21,9 @@ from ..settings.endpoint_ranges import public_endpoint_problem
 from .stop_plan import UNRECOVERABLE
 from .versions import keeps_version
 
+# The EBS CSI driver sets it on the volume of a PersistentVolumeClaim
+_CLAIM_TAG = "kubernetes.io/created-for/pvc/name"
+
 
 def eks_cluster_plan(
     subnets: Sequence[Resource], groups: Sequence[Resource], clusters: Sequence[Resource], wanted: Mapping[str, Any]
@@ -67,17 +70,29 @@ def _is_kept(group: Resource) -> bool:
     return group["status"] not in ("DELETING", *UNRECOVERABLE)
 
 
-def node_group_subnets(group: Mapping[str, Any], subnets: Sequence[str], existing: Sequence[Resource]) -> list[str]:
-    """Return the subnets of a node group. EKS cannot move one, so `single_zone` only affects a new group.
+def node_group_subnets(
+    group: Mapping[str, Any],
+    subnets: Sequence[str],
+    existing: Sequence[Resource],
+    resources: Mapping[str, Sequence[Resource]],
+) -> list[str]:
+    """Return the subnets of a node group. EKS cannot move one, so an existing group keeps its own.
+
+    A volume attaches only within its zone, so a single node that holds volumes must always start in the same zone.
 
     Args:
-        group: its `name` and `single_zone`.
+        group: its `name`, `single_zone`, and whether it `has_one_volume_node`.
         subnets: the plan's `node_subnets`. The first is in NDB's Availability Zone.
         existing: the cluster's node groups.
+        resources: for a new group with such a node, the deployment's `subnets` and `volumes`.
     """
     for one in existing:
         if one["nodegroup_name"] == group["name"] and _is_kept(one):
-            return list(subnets[:1] if list(one["subnets"]) == list(subnets[:1]) else subnets)
+            return list(one["subnets"] if len(one["subnets"]) == 1 and one["subnets"][0] in subnets else subnets)
+    if group["has_one_volume_node"]:
+        zones = {one["availability_zone"] for one in resources["volumes"] if _CLAIM_TAG in one["tags"]}
+        with_volumes = {one["id"] for one in resources["subnets"] if one["availability_zone"] in zones}
+        return [subnet for subnet in subnets if subnet in with_volumes] or list(subnets[:1])
     return list(subnets[:1] if group["single_zone"] else subnets)
 
 

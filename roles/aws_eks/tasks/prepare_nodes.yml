@@ -5,6 +5,16 @@
     __aws_eks_applied_addons: [vpc-cni, kube-proxy]
   when: not ansible_check_mode # reported with the other add-ons
 
+- name: Find the Availability Zone of the volumes that a single core node must attach
+  lambdafs.cluster.aws_deployment_info:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    kinds: [subnets, volumes]
+    user_subnets: true
+  register: __aws_eks_placement
+  when: __aws_eks_group_plan.new | selectattr('has_one_volume_node') | length > 0
+
 - name: Create the launch templates of new node groups
   lambdafs.cluster._aws_retry:
     module: amazon.aws.ec2_launch_template

@@ -91,7 +91,11 @@ __aws_eks_has_entries: "{{ __aws_eks_live.access_config.authentication_mode | de
 
 __aws_eks_driver_account: ebs-csi-controller-sa
 __aws_eks_addons:
-  vpc-cni: {}
+  # The CNI would also give pods addresses from any other subnet of the VPC with the tag kubernetes.io/role/cni. Set only
+  # before the cluster has nodes, because it replaces a configuration that the user has given the add-on
+  vpc-cni: >-
+    {{ {} if __aws_eks_found_groups.nodegroups | default([])
+       else {'configuration_values': {'env': {'ENABLE_SUBNET_DISCOVERY': 'false'} } } }}
   kube-proxy: {}
   coredns: {}
   aws-ebs-csi-driver:
@@ -106,6 +110,7 @@ __aws_eks_groups:
     component: OpenWhiskCoreNode
     label: core
     single_zone: false
+    has_one_volume_node: "{{ lambdafs_eks_core_count | int == 1 }}"
     count: "{{ lambdafs_eks_core_count }}"
     min_count: "{{ lambdafs_eks_core_min_count }}"
     max_count: "{{ lambdafs_eks_core_max_count }}"
@@ -116,6 +121,7 @@ __aws_eks_groups:
     component: OpenWhiskInvokerNode
     label: invoker
     single_zone: "{{ lambdafs_single_zone | bool }}"
+    has_one_volume_node: false
     count: "{{ lambdafs_eks_invoker_count }}"
     min_count: "{{ lambdafs_eks_invoker_min_count }}"
     max_count: "{{ lambdafs_eks_invoker_max_count }}"
@@ -128,7 +134,8 @@ __aws_eks_size_report: "{{ __aws_eks_nodegroups | lambdafs.cluster._small_node_g
 # For the loops over node groups
 __aws_eks_group_template: "{{ lambdafs_eks_cluster_name }}-{{ item.name }}"
 __aws_eks_group_subnets: >-
-  {{ item | lambdafs.cluster._node_group_subnets(__aws_eks_plan.node_subnets, __aws_eks_found_groups.nodegroups) }}
+  {{ item | lambdafs.cluster._node_group_subnets(__aws_eks_plan.node_subnets, __aws_eks_found_groups.nodegroups,
+                                                 __aws_eks_placement.resources | default({})) }}
 __aws_eks_group_tags: "{{ __lambdafs_tags | combine({'Component': item.component, 'Name': item.name}) }}"
 __aws_eks_group_disk: {volume_size: "{{ item.disk_gib | int }}", volume_type: gp3, encrypted: true, delete_on_termination: true}
 # Bottlerocket keeps containers on a second volume

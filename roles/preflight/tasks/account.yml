@@ -20,6 +20,8 @@
     tiers: "{{ _preflight_tiers }}"
     availability_zones: "{{ __lambdafs_availability_zones }}"
     subnet_ids: "{{ __lambdafs_subnet_ids }}"
+    vpc_id: "{{ lambdafs_vpc_id | lambdafs.cluster._or_empty }}"
+    vpc_name: "{{ lambdafs_vpc_name }}"
     single_zone: "{{ lambdafs_single_zone }}"
     ubuntu_release: "{{ preflight_ubuntu_release | lambdafs.cluster._or_empty }}"
     key_name: "{{ lambdafs_key_name }}"

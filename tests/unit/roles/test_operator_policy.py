@@ -78,7 +78,13 @@ def listed(value: Any) -> list[str]:
     return value if isinstance(value, list) else [value]
 
 
-ACTIONS = {action for statement in DEFAULT["permissions"]["Statement"] for action in listed(statement["Action"])}
+IN_USER_SUBNETS = iam_policies(SETTINGS | {"subnet_ids": ["subnet-1", "subnet-2"]})
+ACTIONS = {
+    action
+    for policies in (DEFAULT, IN_USER_SUBNETS)
+    for statement in policies["permissions"]["Statement"]
+    for action in listed(statement["Action"])
+}
 
 
 @cache

@@ -32,9 +32,15 @@ def examined():
                     Account("us-east-1", None, {"aws_access_key_id": "a", "aws_secret_access_key": "b"}), wanted
                 )
 
+            ec2.delete_route(RouteTableId=network.table, DestinationCidrBlock="0.0.0.0/0")
+            listed = ec2.create_managed_prefix_list(
+                PrefixListName="out", AddressFamily="IPv4", MaxEntries=1, Entries=[{"Cidr": "0.0.0.0/0"}]
+            )
+            by_list = {"RouteTableId": network.table, "DestinationPrefixListId": listed["PrefixList"]["PrefixListId"]}
+            ec2.create_route(**by_list, NatGatewayId=ec2.describe_nat_gateways()["NatGateways"][0]["NatGatewayId"])
             fitting = report(8)
             ec2.modify_vpc_attribute(VpcId=network.vpc, EnableDnsHostnames={"Value": False})
-            ec2.delete_route(RouteTableId=network.table, DestinationCidrBlock="0.0.0.0/0")
+            ec2.delete_route(**by_list)
             return network, fitting, report(70)
 
 
@@ -78,3 +84,19 @@ def test_all_instances_go_into_the_subnets_without_fixed_or_public_addresses(exa
     assert (scaling["subnets"], scaling["is_private"]) == ([first], True)
     cluster = roles(examined, "aws_eks").value("__aws_eks_plan")
     assert cluster["control_subnets"] == cluster["node_subnets"] == [first, second]
+
+
+@pytest.mark.parametrize(("groups", "variables"), [([], {"ENABLE_SUBNET_DISCOVERY": "false"}), ([{}], None)])
+def test_the_cni_of_a_new_cluster_uses_no_other_subnets(examined, groups, variables):
+    addon = roles(examined, "aws_eks", __aws_eks_found_groups={"nodegroups": groups}).value(
+        "__aws_eks_addons['vpc-cni']"
+    )
+    assert addon == ({"configuration_values": {"env": variables}} if variables else {})
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_a_single_core_node_gets_one_subnet(examined, count):
+    placement = {"resources": {"subnets": examined[1].subnets, "volumes": []}}
+    role = roles(examined, "aws_eks", lambdafs_eks_core_count=str(count), __aws_eks_placement=placement)
+    role.variables |= {"__aws_eks_found_groups": {"nodegroups": []}, "item": role.value("__aws_eks_groups[0]")}
+    assert role.value("__aws_eks_group_subnets") == examined[0].subnets[:count]

@@ -32,7 +32,7 @@ from ..deployment.kinds import KINDS_BY_NAME, Owner, Resource, Resources, to_res
 from ..deployment.services import with_tags
 from ..iam.permissions import Simulation, permissions_problem, permissions_warning, simulations
 from ..iam.simulator import Simulator
-from . import user_subnets
+from . import node_endpoint, user_subnets
 from .ebs_key import (
     AWS_MANAGED_KEY,
     LAUNCH_ACTIONS,
@@ -107,6 +107,8 @@ class Wanted:
     omitted_settings: Sequence[str] = ()
     subnet_ids: Sequence[str] = ()
     single_zone: bool = True
+    vpc_id: str = ""
+    vpc_name: str = ""
 
 
 @dataclass
@@ -182,6 +184,7 @@ def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
         _examine_ebs_key,
         _examine_key_pair,
         _examine_eks,
+        _examine_node_endpoint,
     ):
         try:
             step(account, wanted, report)
@@ -292,13 +295,25 @@ def _examine_subnets(account: Account, wanted: Wanted, report: Report) -> None:
     if with_eks:
         attributes = {name: _vpc_attribute(account, vpc_id, name) for name in ("DnsSupport", "DnsHostnames")}
         report.problems += user_subnets.dns_problems(vpc_id, attributes)
-    tables = account.read("ec2", "describe_route_tables", "RouteTables", Filters=_filters({"vpc-id": [vpc_id]}))
-    report.problems += [problem for subnet in ids for problem in user_subnets.route_problems(subnet, tables)]
+    for subnet in ids:
+        report.problems += user_subnets.route_problems(subnet, _routes_out(account, vpc_id, subnet))
     types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=_types_filter(wanted))
     own = user_subnets.own_instances(_instances(account), wanted.cluster_name, wanted.eks_cluster)
     is_new_cluster = with_eks and account.find("eks", "describe_cluster", "cluster", name=wanted.eks_cluster) is None
     needed = user_subnets.needed_addresses(wanted.tiers, types, own, wanted.single_zone, is_new_cluster)
     report.problems += user_subnets.address_problems(subnets, needed)
+
+
+def _routes_out(account: Account, vpc_id: str, subnet_id: str) -> list[Answer]:
+    def ranges_of(name: str) -> list[str]:
+        found = account.read("ec2", "describe_managed_prefix_lists", "PrefixLists", PrefixListIds=[name])
+        if found[0]["OwnerId"] == "AWS":  # the ranges of one service, as in the route of a gateway endpoint
+            return []
+        entries = account.read("ec2", "get_managed_prefix_list_entries", "Entries", PrefixListId=name)
+        return [entry["Cidr"] for entry in entries]
+
+    tables = account.read("ec2", "describe_route_tables", "RouteTables", Filters=_filters({"vpc-id": [vpc_id]}))
+    return user_subnets.routes_out(subnet_id, tables, ranges_of)
 
 
 def _vpc_attribute(account: Account, vpc_id: str, name: str) -> bool:
@@ -466,6 +481,63 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
         and found.get("tags", {}).get("Cluster") == wanted.cluster_name
     ):
         _examine_access(account, found, report)
+
+
+def _examine_node_endpoint(account: Account, wanted: Wanted, report: Report) -> None:
+    """Nodes that cannot reach the Kubernetes API fail only after EKS has waited for them."""
+    cidrs = wanted.eks_public_cidrs
+    if not (wanted.eks_cluster and node_endpoint.is_restricted(cidrs)) or (wanted.subnet_ids and not report.subnets):
+        return
+    if not wanted.settings.get("lambdafs_eks_endpoint_private", True):
+        if not node_endpoint.admits(cidrs, addresses := _node_addresses(account, wanted, report)):
+            report.add(node_endpoint.public_only_problem(cidrs, addresses))
+        return
+    vpc_id, servers = _own_dns_servers(account, wanted, report)
+    if not servers:
+        return
+    addresses = _node_addresses(account, wanted, report)
+    if node_endpoint.admits(cidrs, addresses) or _has_joined_privately(account, wanted, addresses):
+        return
+    if wanted.subnet_ids and not addresses:
+        report.warn(node_endpoint.own_dns_warning(vpc_id, servers, cidrs))
+    else:
+        report.add(node_endpoint.own_dns_problem(vpc_id, servers, cidrs, addresses))
+
+
+def _own_dns_servers(account: Account, wanted: Wanted, report: Report) -> tuple[str, list[str]]:
+    """The ID of the VPC that the deployment will use, and its own DNS servers. A new VPC has none."""
+    vpc_id = report.subnets[0]["vpc_id"] if report.subnets else wanted.vpc_id
+    selection = {"vpc-id": [vpc_id]} if vpc_id else {"tag:Name": [wanted.vpc_name]}
+    vpcs = account.read("ec2", "describe_vpcs", "Vpcs", Filters=_filters(selection))
+    if len(vpcs) != 1:  # the role aws_network reports a wrong selection
+        return "", []
+    filters = _filters({"dhcp-options-id": [vpcs[0]["DhcpOptionsId"]]})
+    options = account.read("ec2", "describe_dhcp_options", "DhcpOptions", Filters=filters)
+    return vpcs[0]["VpcId"], node_endpoint.own_dns_servers(vpcs[0], options)
+
+
+def _node_addresses(account: Account, wanted: Wanted, report: Report) -> list[str]:
+    """The addresses from which the nodes reach the internet; empty if they are unknown or not allocated yet."""
+    if not wanted.subnet_ids:
+        addresses = account.read("ec2", "describe_addresses", "Addresses") if wanted.elastic_ips else []
+        return [one["PublicIp"] for one in addresses if has_cluster_tag(one, wanted.cluster_name)]
+    vpc_id = report.subnets[0]["vpc_id"]
+    routes = [route for subnet in wanted.subnet_ids for route in _routes_out(account, vpc_id, subnet)]
+    gateways = account.read("ec2", "describe_nat_gateways", "NatGateways", Filter=_filters({"vpc-id": [vpc_id]}))
+    return node_endpoint.nat_addresses(routes, gateways)
+
+
+def _has_joined_privately(account: Account, wanted: Wanted, addresses: Sequence[str]) -> bool:
+    """Whether nodes work although the public endpoint does not admit them, which proves that DNS forwards."""
+    name = wanted.eks_cluster
+    network = (account.find("eks", "describe_cluster", "cluster", name=name) or {}).get("resourcesVpcConfig", {})
+    if not network.get("endpointPublicAccess") or node_endpoint.admits(network["publicAccessCidrs"], addresses):
+        return False
+    groups = (
+        account.find("eks", "describe_nodegroup", "nodegroup", clusterName=name, nodegroupName=group)
+        for group in account.read("eks", "list_nodegroups", "nodegroups", clusterName=name)
+    )
+    return any(group and group["status"] == "ACTIVE" for group in groups)
 
 
 def _examine_access(account: Account, cluster: Answer, report: Report) -> None:

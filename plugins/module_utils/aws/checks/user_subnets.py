@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from ..deployment.kinds import tags_of
 from .preflight import EKS_TAG, ZONES_WITHOUT_EKS, Answer, Tier, has_cluster_tag
@@ -14,6 +14,8 @@ _SETTING = "lambdafs_subnet_ids"
 _FOR_NEW_CLUSTER = 6 + 8
 # The VPC CNI fills a node's first network interface with addresses, and keeps a second one in reserve
 _NODE_INTERFACES = 2
+_EVERYWHERE = "0.0.0.0/0"
+_HALVES = ("0.0.0.0/1", "128.0.0.0/1")
 
 
 def placement_problems(
@@ -60,16 +62,33 @@ def dns_problems(vpc_id: str, attributes: Mapping[str, bool]) -> list[str]:
     return [f"{found}; expected on, which EKS requires; have the VPC's owner change that"] if off else []
 
 
-def route_problems(subnet_id: str, tables: Sequence[Answer]) -> list[str]:
-    """A message if instances without a public address cannot reach the internet. `tables` are those of the VPC."""
+def routes_out(subnet_id: str, tables: Sequence[Answer], ranges_of: Callable[[str], Sequence[str]]) -> list[Answer]:
+    """The route of a subnet to each half of the internet; empty if one is missing.
+
+    Args:
+        subnet_id: the subnet.
+        tables: ``RouteTables`` of DescribeRouteTables for its VPC.
+        ranges_of: reads the ranges of a prefix list. It is called only if the routes by range do not suffice.
+    """
     own = [one for one in tables if any(link.get("SubnetId") == subnet_id for link in one["Associations"])]
     main = [one for one in tables if any(link.get("Main") for link in one["Associations"])]
     routes = [route for table in own or main for route in table["Routes"]]
-    default = next((route for route in routes if route.get("DestinationCidrBlock") == "0.0.0.0/0"), None)
-    if default is None or default.get("State") == "blackhole":
-        found = "no working route to 0.0.0.0/0"
-    elif default.get("GatewayId", "").startswith("igw-"):
-        found = f"a route to the internet gateway {default['GatewayId']}, which serves only public addresses"
+    by_range = {route.get("DestinationCidrBlock"): route for route in routes}
+    if _EVERYWHERE not in by_range and not by_range.keys() >= {*_HALVES}:
+        lists = {name: route for route in routes if (name := route.get("DestinationPrefixListId"))}
+        by_range = {cidr: route for name, route in lists.items() for cidr in ranges_of(name)} | by_range
+    found = [by_range.get(half) or by_range.get(_EVERYWHERE, {}) for half in _HALVES]
+    return found if all(found) else []
+
+
+def route_problems(subnet_id: str, routes: Sequence[Answer]) -> list[str]:
+    """A message if instances without a public address cannot reach the internet through the subnet's routes_out."""
+    if not routes or any(route.get("State") == "blackhole" for route in routes):
+        found = f"no working route to {_EVERYWHERE}"
+    elif gateways := [route["GatewayId"] for route in routes if route.get("GatewayId", "").startswith("igw-")]:
+        found = f"a route to the internet gateway {gateways[0]}, which serves only public addresses"
+    elif peerings := [name for route in routes if (name := route.get("VpcPeeringConnectionId"))]:
+        found = f"a route to the peering connection {peerings[0]}, which carries no traffic to the internet"
     else:
         return []
     return [

@@ -27,13 +27,14 @@ ANY_RESOURCE = "*"
 REMOVING = ("Delete", "Detach", "Disassociate", "Release", "Remove", "Revoke", "Terminate", "Untag")
 # Actions that earlier policies for operators lack, and that only the repair of a security group needs
 _REPAIRING = ("ec2:UpdateSecurityGroupRuleDescriptionsEgress", "ec2:UpdateSecurityGroupRuleDescriptionsIngress")
-# Actions that earlier policies lack, and that the playbooks use only where they are allowed, a volume grows, or
-# lambdafs_tags changes
+# Actions that earlier policies lack, and that the playbooks use only where they are allowed, a volume grows,
+# lambdafs_tags changes, or a subnet's route out has a prefix list
 _OPTIONAL = frozenset(
     [
         "autoscaling:DeleteTags",
         "ec2:DeleteTags",
         "ec2:GetEbsDefaultKmsKeyId",
+        "ec2:GetManagedPrefixListEntries",
         "ec2:ModifyVolume",
         "eks:UntagResource",
         "elasticloadbalancing:AddTags",

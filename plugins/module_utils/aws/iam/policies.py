@@ -252,6 +252,7 @@ def _in_user_subnets(scope: Scope) -> list[Statement]:
         allow("ec2:CreateSecurityGroup", scope.arn("ec2", f"vpc/{scope.vpc_id or '*'}")),
         allow("ec2:RunInstances", *(scope.arn("ec2", f"subnet/{subnet}") for subnet in scope.subnet_ids)),
         allow("ec2:CreateTags", scope.arn("ec2", "security-group/*"), when=_owned(scope)),
+        allow("ec2:GetManagedPrefixListEntries", scope.arn("ec2", "prefix-list/*")),
     ]
 
 

@@ -105,7 +105,21 @@ def test_only_our_storage_class_is_the_default(classes, is_current, others):
 )
 def test_a_single_zone_applies_only_to_a_new_node_group(single_zone, status, found, expected):
     existing = [{"nodegroup_name": "invokers", "status": status, "subnets": found}]
-    assert node_group_subnets({"name": "invokers", "single_zone": single_zone}, ["a", "b"], existing) == expected
+    group = {"name": "invokers", "single_zone": single_zone, "has_one_volume_node": False}
+    assert node_group_subnets(group, ["a", "b"], existing, {}) == expected
+
+
+@pytest.mark.parametrize(("zones", "expected"), [([], ["a"]), (["zone-b"], ["b"]), (["zone-b", "zone-a"], ["a", "b"])])
+def test_a_single_core_node_stays_in_the_zone_of_its_volumes(zones, expected):
+    claimed = [{"availability_zone": zone, "tags": {"kubernetes.io/created-for/pvc/name": "db"}} for zone in zones]
+    resources = {
+        "subnets": [{"id": name, "availability_zone": f"zone-{name[-1]}"} for name in ("a", "b", "public-b")],
+        "volumes": [{"availability_zone": "zone-a", "tags": {"Component": "NDB"}}, *claimed],
+    }
+    group = {"name": "core", "single_zone": False, "has_one_volume_node": True}
+    assert node_group_subnets(group, ["a", "b"], [], resources) == expected
+    existing = [{"nodegroup_name": "core", "status": "ACTIVE", "subnets": expected}]
+    assert node_group_subnets(group, ["a", "b"], existing, {}) == expected
 
 
 @pytest.mark.parametrize(

@@ -61,11 +61,23 @@ def table(association, **route):
         ([table({"SubnetId": "ours"}, TransitGatewayId="tgw-1")], True),
         ([table({"SubnetId": "ours"})], False),
         ([table({"SubnetId": "ours"}, GatewayId="igw-1")], False),
+        ([table({"SubnetId": "ours"}, VpcPeeringConnectionId="pcx-1")], False),
         ([table({"SubnetId": "ours"}, NatGatewayId="nat-2", State="blackhole")], False),
     ],
 )
 def test_the_route_out_is_that_of_the_subnets_table_or_else_of_the_main_one(own, works):
-    assert (user_subnets.route_problems("ours", [table({"Main": True}, NatGatewayId="nat-1"), *own]) == []) is works
+    routes = user_subnets.routes_out("ours", [table({"Main": True}, NatGatewayId="nat-1"), *own], {}.__getitem__)
+    assert (user_subnets.route_problems("ours", routes) == []) is works
+
+
+@pytest.mark.parametrize(
+    ("ranges", "works"),
+    [(["0.0.0.0/0"], True), (["0.0.0.0/1", "128.0.0.0/1"], True), (["0.0.0.0/1"], False), (["10.0.0.0/8"], False)],
+)
+def test_a_prefix_list_is_a_route_out_if_it_covers_the_internet(ranges, works):
+    main = table({"Main": True}) | {"Routes": [{"DestinationPrefixListId": "pl-1", "TransitGatewayId": "tgw-1"}]}
+    routes = user_subnets.routes_out("ours", [main], {"pl-1": ranges}.__getitem__)
+    assert (user_subnets.route_problems("ours", routes) == []) is works
 
 
 TIERS = [
