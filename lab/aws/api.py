@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -15,6 +16,7 @@ LIMITED_KEY = "LABPOLICYNOTAREALKEY"
 
 _VERSIONS = {"2016-11-15": "ec2", "2011-06-15": "sts", "2010-05-08": "iam", "2011-01-01": "autoscaling"}
 _UNSIGNED_BY_DESIGN = {"AssumeRoleWithSAML", "AssumeRoleWithWebIdentity"}
+_JSON_TOKEN = re.compile(rb'"clientRequestToken"\s*:\s*"([^"]+)"')
 _READ_ONLY_PREFIXES = ("Describe", "Get", "List", "Simulate", "Decode")
 
 
@@ -62,13 +64,16 @@ def read_request(method: str, path: str, headers: dict[str, str], query: str, bo
         form.update(parse_qsl(body.decode("utf-8", errors="replace")))
     target = headers.get("x-amz-target", "").rpartition(".")[2]
     signed_by_query = "X-Amz-Signature" in form or "Signature" in form
+    # EKS has its token in the JSON body
+    in_body = _JSON_TOKEN.search(body) if service == "eks" else None
+    content = [method, path, sorted(form.items()), body.hex() if in_body else ""]
     return ApiRequest(
         service=service or _VERSIONS.get(form.get("Version", ""), ""),
         region=region,
         action=form.get("Action") or target or f"{method} {path}",
         is_signed=bool(authorization) or signed_by_query,
-        client_token=form.get("ClientToken", ""),
-        fingerprint=hashlib.sha256(json.dumps([method, path, sorted(form.items())]).encode()).hexdigest(),
+        client_token=in_body[1].decode() if in_body else form.get("ClientToken", ""),
+        fingerprint=hashlib.sha256(json.dumps(content).encode()).hexdigest(),
         parameters=form,
     )
 

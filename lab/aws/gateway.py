@@ -115,8 +115,10 @@ class Gateway:
             fingerprint, answer = self._answers[key]
             if fingerprint == request.fingerprint:
                 return answer
-            message = "The client token was used before with other parameters."
-            return xml_answer("400 Bad Request", error_body(request.service, "IdempotentParameterMismatch", message))
+            if request.service != "eks":  # EKS documents no such error
+                message = "The client token was used before with other parameters."
+                body = error_body(request.service, "IdempotentParameterMismatch", message)
+                return xml_answer("400 Bad Request", body)
         answer = buffered_call(self._app, environ)
         if answer.code < 400:
             self._answers[key] = (request.fingerprint, answer)

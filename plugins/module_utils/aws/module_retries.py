@@ -1,7 +1,8 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Repeats a module of amazon.aws or community.aws that has failed because AWS does not know a new resource yet.
+"""Repeats a module of amazon.aws or community.aws that has failed although AWS has done, or will do, its work.
 
+Either AWS does not know a new resource yet, or a response was lost and the repeated request conflicts with the first.
 These modules retry few such errors. Most resources have a unique name, so a second attempt cannot create another one.
 The others are first looked up by their tags, or are created by the module _ec2_create.
 """
@@ -30,7 +31,7 @@ _MISSED = re.compile(
     r"'NoneType' object|list index out of range|Failed to describe newly created|VPC with Id \S+ not found"
     r"|No (?:launch template|auto scaling group) found"
 )
-# A repeated attempt does not see what the first one has created
+# A request conflicts with its own earlier copy: of another attempt, or one whose lost response made botocore repeat it
 _REPEATED = re.compile(r"AlreadyExists|AlreadyAssociated|\.Duplicate\b|InvalidSubnet\.Conflict")
 # Some modules drop AWS's error, which may also be a lasting one. They get only a few attempts
 _WITHOUT_CAUSE = re.compile(r"Failed to [a-z ]+$")
@@ -84,7 +85,7 @@ def create_and_run(module: str, arguments: Mapping[str, Any], create: Run, run: 
 def run_with_retries(module: str, arguments: Mapping[str, Any], run: Run, listing: Listing) -> Result:
     """Run the module until it succeeds, fails for another reason, or PROPAGATION_TIMEOUT has passed."""
     first = _checked(module, arguments, run(arguments))
-    if not (_is_early(first) or _lacks_cause(first)):
+    if not (_is_transient(first) or _lacks_cause(first)):
         return first
     attempts = _Attempts(module, dict(arguments), run, listing, first)
     last = poll(attempts.repeat, attempts.is_final, PROPAGATION_TIMEOUT, RETRY_INTERVAL)
@@ -114,7 +115,7 @@ class _Attempts:
         """Whether another attempt is needless or useless."""
         if _lacks_cause(result):
             return self.blind >= _BLIND_ATTEMPTS
-        return not (_is_early(result) or _REPEATED.search(_error(result)))
+        return not _is_transient(result)
 
     def repeat(self) -> Result:
         """Run the module again, on the resource that an earlier attempt has created."""
@@ -152,6 +153,11 @@ def _error(result: Result) -> str:
 def _is_early(result: Result) -> bool:
     """Whether the module has failed because AWS does not know a resource."""
     return is_unknown(_error(result)) or bool(_MISSED.search(_error(result)))
+
+
+def _is_transient(result: Result) -> bool:
+    """Whether a later attempt can succeed, once AWS lists a new resource."""
+    return _is_early(result) or bool(_REPEATED.search(_error(result)))
 
 
 def _lacks_cause(result: Result) -> bool:

@@ -51,7 +51,8 @@
 
     # An existing key pair is used as it is. With the deployment's tags, teardown would delete it
     - name: Import the SSH public key as an EC2 key pair
-      amazon.aws.ec2_key:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.ec2_key
         region: "{{ lambdafs_region }}"
         name: "{{ lambdafs_key_name }}"
         key_material: "{{ __lambdafs_ssh_public_key }}"

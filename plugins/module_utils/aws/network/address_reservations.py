@@ -7,6 +7,7 @@ import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_specifications
 
@@ -46,13 +47,18 @@ def reserve(client: Any, one: Address, tags: Mapping[str, str]) -> None:
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
     purpose = f"reserve {one['address']} in subnet {one['subnet_id']}"
-    retried(client.create_subnet_cidr_reservation, purpose)(
-        SubnetId=one["subnet_id"],
-        Cidr=f"{one['address']}/32",
-        ReservationType=EXPLICIT,
-        Description=one["name"],
-        TagSpecifications=boto3_tag_specifications({**tags, "Name": one["name"]}, types=RESOURCE_TYPE),
-    )
+    try:
+        retried(client.create_subnet_cidr_reservation, purpose)(
+            SubnetId=one["subnet_id"],
+            Cidr=f"{one['address']}/32",
+            ReservationType=EXPLICIT,
+            Description=one["name"],
+            TagSpecifications=boto3_tag_specifications({**tags, "Name": one["name"]}, types=RESOURCE_TYPE),
+        )
+    except AnsibleAWSError:
+        # After a lost response, the repeated request conflicts with the reservation of the first
+        if not is_reserved(one["address"], reservations_of(client, one["subnet_id"])):
+            raise
 
 
 def lines(addresses: Iterable[Address]) -> str:

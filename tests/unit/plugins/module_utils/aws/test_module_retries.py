@@ -48,11 +48,25 @@ def run(module, results, listings=(), **arguments):
         error("InvalidAMIID.NotFound", "RunInstances", "The image id '[ami-1]' does not exist"),
         error("InsufficientInstanceCapacity", "RunInstances"),
         error("NoSuchEntity", "CreateRole", "Scope ARN: arn:aws:iam::1:policy/boundary does not exist"),
-        error("InvalidSubnet.Conflict", "CreateSubnet"),
     ],
 )
 def test_a_success_or_a_lasting_error_is_returned_at_once(result):
     assert run("ec2_instance", [result]) == (result, [{"tags": TAGS}])
+
+
+@pytest.mark.parametrize(
+    ("module", "conflict"),
+    [
+        ("ec2_vpc_subnet", error("InvalidSubnet.Conflict", "CreateSubnet")),
+        ("ec2_vpc_route_table", error("RouteAlreadyExists", "CreateRoute")),
+        ("ec2_vpc_igw", error("Resource.AlreadyAssociated", "AttachInternetGateway")),
+        ("ec2_key", error("InvalidKeyPair.Duplicate", "ImportKeyPair")),
+        ("iam_role", error("EntityAlreadyExists", "CreateRole")),
+    ],
+)
+def test_a_conflict_after_a_lost_response_is_retried_and_a_lasting_one_is_reported(module, conflict):
+    assert run(module, [conflict, TABLE], [[NEW]])[0] == TABLE | {"changed": True}
+    assert run(module, [conflict], [[NEW]])[0] == conflict
 
 
 def test_the_next_attempt_gets_the_id_of_what_the_first_has_created():

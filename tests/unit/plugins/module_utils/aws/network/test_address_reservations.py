@@ -8,9 +8,11 @@ from typing import Any
 
 import boto3
 import pytest
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KINDS_BY_NAME, Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations import is_reserved, run
+from botocore.exceptions import ClientError
 from moto import mock_aws
 
 from lab.aws import moto_fixes
@@ -62,6 +64,20 @@ def test_a_second_run_changes_nothing_and_an_address_in_use_can_be_reserved(ec2:
     again = run(module(ec2, subnet, "10.0.0.9"))
     assert (again["changed"], again["reserved"]) == (False, [])
     assert again["diff"]["before"] == again["diff"]["after"] == f"10.0.0.9 in {subnet} for vm-10.0.0.9\n"
+
+
+def test_an_error_counts_only_if_the_address_is_not_reserved(ec2: Any, subnet: str, monkeypatch: Any) -> None:
+    create = ec2.create_subnet_cidr_reservation
+
+    def refuse(**request: Any) -> None:
+        if request["Cidr"] == "10.0.0.9/32":  # the response to this request is lost, and its copy is refused
+            create(**request)
+        raise ClientError({"Error": {"Code": "InvalidParameterValue"}}, "CreateSubnetCidrReservation")
+
+    monkeypatch.setattr(ec2, "create_subnet_cidr_reservation", refuse)
+    assert run(module(ec2, subnet, "10.0.0.9"))["reserved"] == ["10.0.0.9"]
+    with pytest.raises(AnsibleAWSError, match=r"reserve 10\.0\.0\.10"):
+        run(module(ec2, subnet, "10.0.0.10"))
 
 
 def test_check_mode_reports_and_reserves_nothing(ec2: Any, subnet: str) -> None:
