@@ -103,8 +103,8 @@ def firewall_problems(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
     problems = [
         f"{abridged(sorted({user for _port, user in paths}), _SHOWN_HOSTS)} cannot connect to {host} at {address} "
         f"on the TCP ports {', '.join(map(str, sorted({port for port, _user in paths})))}; expected the hosts to reach "
-        "each other: admit these ports in the firewall, or select another network with lambdafs_subnet. "
-        "docs/own_machines.md lists all ports"
+        "each other over IPv4: admit these ports in the firewall, or select another network with "
+        "lambdafs_subnet. docs/own_machines.md lists all ports"
         for (host, address), paths in sorted(blocked.items())
     ]
     if expired:

@@ -23,6 +23,7 @@ from .settings import Groups
 
 _NDB = frozenset(NDB_GROUPS)
 _SERVERS = _NDB | {"zookeeper"}
+_ADD_ADDRESS = "give each host an IPv4 address in a common network, because the deployment does not use IPv6"
 
 
 @dataclass(frozen=True)
@@ -310,18 +311,39 @@ class Plan:
         return assign_indexes(hosts, given | known)
 
     def _address_problems(self, name: str, addresses: Sequence[str]) -> Iterator[str]:
-        address, found = self._wanted_addresses[name], f"{name} has the IPv4 addresses {', '.join(addresses) or 'none'}"
-        if self.subnet and not address:
-            yield f"{found}, expected one in lambdafs_subnet {self.subnet}: correct the setting or the host's network"
+        address, listed = self._wanted_addresses[name], ", ".join(addresses)
+        if not addresses:
+            yield f"{name} has no IPv4 address, expected one that the other hosts reach: {_ADD_ADDRESS}"
+        elif self.subnet and not any(ip_address(one) in self.subnet for one in addresses):
+            yield (
+                f"{name} has the IPv4 addresses {listed}, expected one in lambdafs_subnet {self.subnet}: correct the "
+                "setting, or give the host an address in that network"
+            )
         elif address not in addresses:
-            yield f"{found}, expected {address or 'one that the other hosts reach'}: correct its private_ip_address"
+            yield (
+                f"private_ip_address of {name} is {address}, expected one of the host's IPv4 addresses ({listed}): set "
+                f"it to the one that the other hosts reach. If they reach none, {_ADD_ADDRESS}"
+            )
         elif self.subnet and ip_address(address) not in self.subnet:
             yield (
                 f"private_ip_address of {name} is {address}, expected an address in lambdafs_subnet {self.subnet}: "
                 "remove one of the two"
             )
         elif (first := self._by_address[self.hosts[name].address]) != name:
-            yield f"{first} and {name} have the address {address}, expected one name for a machine: merge them"
+            yield self._shared_address_problem(first, name, addresses)
+
+    def _shared_address_problem(self, first: str, name: str, addresses: Sequence[str]) -> str:
+        """Two names of one machine, or two machines whose address is local to each, such as that of Docker's bridge."""
+        address = self.hosts[name].address
+        of_first = self.reached[first]["addresses"] if first in self.reached else [address]
+        others = [one for one in addresses if one not in of_first]
+        if self.hosts[first].host_keys == self.hosts[name].host_keys and not (others and first in self.reached):
+            return f"{first} and {name} have the address {address}, expected one name for a machine: merge them"
+        selection = f"select another address of {name} ({', '.join(others)}) with lambdafs_subnet or private_ip_address"
+        return (
+            f"{first} and {name} are different machines with the same IPv4 address {address}, expected an address of "
+            f"its own for each: {selection if others else _ADD_ADDRESS}"
+        )
 
     @cached_property
     def _by_address(self) -> dict[str, str]:

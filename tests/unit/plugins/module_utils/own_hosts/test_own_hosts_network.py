@@ -61,6 +61,36 @@ def test_a_host_outside_the_subnet_is_named(options):
     assert "lambdafs_subnet 10.0.0.0/24" in problem
 
 
+@pytest.mark.parametrize("options", [{}, LAN])
+@pytest.mark.parametrize("given", [{}, {"private_ip_address": "2001:db8::2"}, {"private_ip_address": "10.0.0.2"}])
+def test_a_host_with_only_ipv6_needs_an_ipv4_address_whatever_the_settings(options, given):
+    found = inspected("b", addresses=[], networks=[], likely_addresses=["2001:db8::2"])
+    (problem,) = plan_of(options=options, given={"b": given}, b=found).problems()
+    assert problem.startswith("b has no IPv4 address")
+    assert ("private_ip_address" in problem, "lambdafs_subnet" in problem) == (False, False)
+
+
+def test_hosts_that_select_their_bridges_address_are_not_taken_for_one_machine():
+    def problems(own, **options):
+        found = {
+            name: inspected(name, addresses=["172.17.0.1", *own(place)], likely_addresses=[f"2001:db8::{place}"])
+            for place, name in enumerate("abc", 1)
+        }
+        return list(plan_of(options=options, **found).problems())
+
+    assert ["give each host an IPv4 address" in one for one in problems(lambda _place: [])] == [True, True]
+    assert "(192.168.0.2) with lambdafs_subnet" in problems(lambda place: [f"192.168.0.{place}"])[0]
+    assert problems(lambda place: [f"192.168.0.{place}"], subnet=parse_subnet("192.168.0.0/24")) == []
+
+
+@pytest.mark.parametrize("given", ["2001:db8::2", "b.example"])
+def test_a_given_address_must_be_an_ipv4_address_of_the_host(given):
+    (problem,) = plan_of(options=LAN, given={"b": {"private_ip_address": given}}).problems()
+    assert problem.startswith(
+        f"private_ip_address of b is {given}, expected one of the host's IPv4 addresses (10.0.0.2)"
+    )
+
+
 @pytest.mark.parametrize(("first", "address"), [("0.0.0.0/0", "198.51.100.4"), ("10.0.0.0/24", "10.0.0.4")])
 def test_a_new_host_joins_the_network_of_the_deployment(first, address):
     deployed = recorded_by(plan_of(options={"subnet": parse_subnet(first)}, **hosts()))
