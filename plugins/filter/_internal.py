@@ -75,7 +75,7 @@ from ..module_utils.ndb.openpgp import gpg_key_listing
 from ..module_utils.ndb.package_plan import ndb_version_problems, package_plan
 from ..module_utils.ndb.parameters import equivalent_deployments, needed_memory_mib
 from ..module_utils.ndb.planned_size import planned_size_report
-from ..module_utils.ndb.role_checks import repository_key_problems
+from ..module_utils.ndb.role_checks import key_renewal_years, key_url_of_year, renewed_key_url, repository_key_problems
 from ..module_utils.ndb.sql_plan import sql_tier_plan
 from ..module_utils.ndb.verification import ndb_node_problems, ndb_schema_problems
 from ..module_utils.openwhisk.api_host import openwhisk_api_host
@@ -110,7 +110,7 @@ from ..module_utils.openwhisk.role_checks import (
 from ..module_utils.openwhisk.storage import storage_plan
 from ..module_utils.openwhisk.values import openwhisk_values
 from ..module_utils.own_hosts.connections import firewall_problems
-from ..module_utils.own_hosts.firewall_plan import node_sources
+from ..module_utils.own_hosts.firewall_plan import has_cilium, node_sources
 from ..module_utils.own_hosts.inventory import tiers_by_host
 from ..module_utils.own_recovery.plan import own_recovery_plan
 from ..module_utils.own_teardown.plan import own_teardown_plan
@@ -220,6 +220,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     gpg_key_listing,
     hadoop_drift,
     hadoop_files,
+    has_cilium,
     has_replacement,
     hopsfs_namenode_problems,
     host_variables,
@@ -236,6 +237,8 @@ FUNCTIONS: list[Callable[..., Any]] = [
     is_pinned,
     jar_source,
     kept_tags,
+    key_renewal_years,
+    key_url_of_year,
     kubeconfig_problems,
     launch_shortage,
     limit_changes,
@@ -289,6 +292,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     remembered_settings,
     removed_tags,
     renewal_plan,
+    renewed_key_url,
     repository_key_problems,
     restart_cutoff,
     restart_rounds,

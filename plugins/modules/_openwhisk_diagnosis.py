@@ -29,6 +29,7 @@ EXAMPLES = "\n# Internal\n"
 
 RETURN = ""
 
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -39,6 +40,7 @@ from ..module_utils.common.kubernetes import KubernetesError, Release
 from ..module_utils.helm.failure_report import report_failure
 from ..module_utils.helm.watch import Watch
 from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
+from ..module_utils.openwhisk.restarts import token_problem
 
 
 @reports_errors
@@ -53,7 +55,9 @@ def main() -> None:
     def work(release: Release) -> dict[str, Any]:
         if failure := given["failure"] or Watch(release).wait_for_crashed_pods(given["timeout"]):
             causes = report_failure(release, "" if module.check_mode else given["log_dir"])
-            raise KubernetesError("; ".join([failure, *causes]))
+            with suppress(KubernetesError):  # it must not replace the failure
+                causes = [token_problem(release), *causes]
+            raise KubernetesError("; ".join(filter(None, [failure, *causes])))
         return {"changed": False}
 
     run_on_release(module, work)

@@ -72,6 +72,13 @@ options:
       - Password or access token of C(docker.registry.username) in O(values). It is used for the registry
         C(docker.registry.name), or for Docker Hub if that is empty.
     type: str
+  kubeconfig:
+    description: Kubeconfig of the cluster. With it, the module also checks the digests that an installed release keeps.
+    type: path
+  namespace:
+    description: Namespace of that release.
+    type: str
+    default: openwhisk
   kinds:
     description: >-
       Runtime kinds whose images are required. A value such as V(nodejs:default) selects the default of a family.
@@ -105,6 +112,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common.environment import isolated
 from ..module_utils.common.failure_message import reports_errors
+from ..module_utils.common.kubernetes import KubernetesError, Release
 from ..module_utils.common.mixed_secrets import MixedSecretsModule
 from ..module_utils.helm.chart import ChartError, ChartSource, JsonFile, staged, with_images
 from ..module_utils.helm.client import Helm, HelmError, Target
@@ -112,6 +120,9 @@ from ..module_utils.helm.credentials import Credentials
 from ..module_utils.helm.images import Source, images_of
 from ..module_utils.helm.registry import MISSING, UNKNOWN, Finding, query_images
 from ..module_utils.helm.sidecar import add_queue
+from ..module_utils.openwhisk.image_digests import superseded_images
+from ..module_utils.openwhisk.inspection import installed_images
+from ..module_utils.openwhisk.recovery import read_components
 
 ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},
@@ -126,6 +137,8 @@ ARGUMENT_SPEC = {
     "image_registry": {"type": "str", "default": ""},
     "image_digests": {"type": "dict", "default": {}},
     "registry_password": {"type": "str", "no_log": True},
+    "kubeconfig": {"type": "path"},
+    "namespace": {"type": "str", "default": "openwhisk"},
     "kinds": {"type": "list", "elements": "str", "default": []},
     "kubernetes_version": {"type": "str", "required": True},
     "timeout": {"type": "float", "default": 30},
@@ -184,6 +197,35 @@ def clone(module: AnsibleModule, url: str, version: str, directory: Path) -> Non
             )
 
 
+def _installed_images(module: AnsibleModule) -> list[str]:
+    """The images of the installed runtimes. An unreachable cluster is a warning, since this run may repair it."""
+    given = module.params
+    if not given["kubeconfig"]:
+        return []
+    from kubernetes.config import ConfigException
+
+    try:
+        return installed_images(read_components(Release(given["kubeconfig"], given["namespace"], given["release"])))
+    except (ConfigException, KubernetesError) as error:
+        module.warn(f"could not check whether the images of the installed OpenWhisk release can be pulled: {error}")
+        return []
+
+
+def _check_kept_digests(module: AnsibleModule, findings: Sequence[Finding], credentials: Credentials) -> list[Finding]:
+    """Fail if a registry has deleted an installed image whose tag has moved. Return the findings of such images."""
+    given = module.params
+    present = {finding.image: finding.digest for finding in findings if finding.digest}
+    newer = superseded_images(_installed_images(module), present, credentials.prefix(given["image_registry"]))
+    kept = query_images(list(newer), given["timeout"], credentials)
+    if deleted := [f"{one.image} (the tag now has {newer[one.image]})" for one in kept if one.state == MISSING]:
+        module.fail_json(
+            msg=f"the registry no longer has {', '.join(deleted)}; expected the image that the deployment keeps, "
+            "without which a new node starts no action; set the tag's present digest in eks_openwhisk_image_digests, "
+            "or run playbooks/upgrade.yml --tags openwhisk if the deployment is running. Both replace the NameNodes"
+        )
+    return kept
+
+
 def _describe(findings: Sequence[Finding], state: str) -> str:
     """List the images in a state, grouped by reason."""
     by_reason: dict[str, list[str]] = {}
@@ -212,7 +254,8 @@ def main() -> None:
             "eks_openwhisk_image_registry to a mirror that has them, or set other images in "
             "eks_openwhisk_values and eks_openwhisk_runtimes"
         )
-    if unknown := _describe(findings, UNKNOWN):
+    kept = _check_kept_digests(module, findings, credentials)
+    if unknown := _describe([*findings, *kept], UNKNOWN):
         module.warn(f"could not check whether these images can be pulled: {unknown}")
     module.exit_json(changed=False, images=[asdict(finding) for finding in findings])
 

@@ -26,12 +26,14 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   namenodes: By the name of each action that the queue limits, its `running` NameNodes and its `limit`.
 #   has_cache: Whether the NameNodes' configuration turns their metadata cache on.
+#   token_problem: A message if the Kubernetes token of an invoker has expired or expires soon; otherwise empty.
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.openwhisk.inspection import has_namenode_cache
 from ..module_utils.openwhisk.release_module import RELEASE_OPTIONS, run_on_release
+from ..module_utils.openwhisk.restarts import token_problem
 from ..module_utils.openwhisk.scaling import namenode_counts
 
 
@@ -46,6 +48,7 @@ def main() -> None:
         lambda release: {
             "namenodes": namenode_counts(release, given["prefix"]),
             "has_cache": has_namenode_cache(release),
+            "token_problem": token_problem(release),
         },
     )
 

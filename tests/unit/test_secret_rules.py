@@ -51,6 +51,7 @@ HARMLESS = {
         "eks_openwhisk/uninstall: _openwhisk_uninstall",
         "eks_openwhisk/update_actions: whisk_deployments",
         "file_system/basic_test: _hopsfs_namespace_info",
+        "ndb_common/check_key: loop",
     },
     "only if the source is no URL with a login": {
         "driver_vm/check_installation: loop",

@@ -5,14 +5,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+import time
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..software.archive_names import archive_name
 from ..vms.proxy import without_secrets
+from .openpgp import gpg_key_listing
 
 # In the names of Oracle's archives, by Debian's name for the architecture
 _PLATFORMS = {"amd64": "x86_64", "arm64": "aarch64"}
+_KEY_YEAR = re.compile(r"(?<=/RPM-GPG-KEY-mysql-)[0-9]{4}$")
 
 
 def install_problems(method: str, archive: str, checksum: object, fingerprint: object) -> Iterator[str]:
@@ -48,6 +51,33 @@ def repository_key_problems(listing: str, fingerprint: str, url: str, repository
             f"of the newest RPM-GPG-KEY-mysql-YEAR at {repository.rpartition('/')[0]}, and "
             "ndb_common_apt_key_fingerprint to the fingerprint in the MySQL manual if that has changed"
         )
+
+
+def key_renewal_years(url: str, published: str) -> list[int]:
+    """The years in whose names MySQL may have renewed the expired key at `url`, newest first."""
+    year = _KEY_YEAR.search(url)
+    if not (year and gpg_key_listing(published).startswith("pub:e:")):
+        return []
+    return list(range(time.gmtime(time.time()).tm_year, int(year[0]), -1))
+
+
+def key_url_of_year(url: str, year: int) -> str:
+    """The URL of the key's renewal in a year."""
+    return _KEY_YEAR.sub(str(year), url)
+
+
+def renewed_key_url(url: str, renewals: Sequence[Mapping[str, Any]], fingerprint: str) -> str:
+    """The URL of the first renewal that is the same key and valid, or else `url`.
+
+    Args:
+        url: ndb_common_apt_key.
+        renewals: the results of _download for each of key_renewal_years, which is their `item`.
+        fingerprint: ndb_common_apt_key_fingerprint.
+    """
+    for renewal in renewals:
+        if not any(repository_key_problems(gpg_key_listing(renewal.get("content", "")), fingerprint, url, "")):
+            return key_url_of_year(url, renewal["item"])
+    return url
 
 
 def method_problems(server: Mapping[str, Any], bin_dir: str, base_dir: str) -> Iterator[str]:

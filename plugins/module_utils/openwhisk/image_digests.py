@@ -39,6 +39,23 @@ def image_digests(
     return {image: known[name] for image, name in pulled.items() if name in known}
 
 
+def superseded_images(installed: Sequence[str], present: Mapping[str, str], prefix: str) -> dict[str, str]:
+    """Map each installed image whose tag has moved, by the name that nodes pull, to the tag's present digest.
+
+    Args:
+        installed: the images of the installed release's runtimes.
+        present: the digest that its registry reports for each image that the settings name.
+        prefix: what an invoker puts before a runtime's image.
+    """
+    kept = [image.split("@") for image in installed if "@" in image]
+    return {
+        f"{name}@{digest}": present[name]
+        for tagged, digest in kept
+        for name in (tagged, prefix + tagged)
+        if present.get(name, digest) != digest
+    }
+
+
 def is_pinned(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], kind: str, digests: Mapping[str, str]) -> bool:
     """Whether the image of a runtime kind, or each image of the family in `FAMILY:default`, has a digest."""
     images = [

@@ -13,7 +13,7 @@ from ..common.polling import poll
 from ..file_system.hadoop_files import parse
 from ..file_system.hadoop_properties import NAMENODE_CACHE
 from ..helm.images import container_images, runtime_images
-from .components import CONTROLLER, COUCHDB, INVOKER, NGINX, SCHEDULER
+from .components import CONTROLLER, COUCHDB, INVOKER, NGINX, SCHEDULER, Components
 from .database import read_state
 from .recovery import needs_recovery, read_components
 from .scaling import live_queue
@@ -42,13 +42,18 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "unlabeled_nodes": [name_of(node) for node in unlabeled],
         "has_scheduler": SCHEDULER in components.workloads,
         "queue": live_queue(components.workloads.get(NGINX, {})),
-        "runtime_images": runtime_images(components.workloads.get(INVOKER) or components.workloads.get(CONTROLLER, {})),
+        "runtime_images": installed_images(components),
         "images": container_images(components.workloads.values()),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],
         "storage": read_storage(release),
         "needs_recovery": needs_recovery(release, components),
     }
+
+
+def installed_images(components: Components) -> list[str]:
+    """The images of the installed release's runtimes."""
+    return runtime_images(components.workloads.get(INVOKER) or components.workloads.get(CONTROLLER, {}))
 
 
 def has_namenode_cache(release: Release) -> bool:

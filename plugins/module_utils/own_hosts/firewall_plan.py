@@ -72,13 +72,26 @@ def firewall_setting_problems(plan: Plan, operators: Sequence[Any]) -> Iterator[
             )
 
 
-def node_sources(nodes: Sequence[Mapping[str, Any]]) -> list[str]:
-    """The IPv4 addresses of Kubernetes Nodes, and the networks of their pods."""
+def has_cilium(nodes: Sequence[Mapping[str, Any]]) -> bool:
+    """Whether Cilium provides the network of one of the Kubernetes Nodes."""
+    conditions = (one for node in nodes for one in node.get("status", {}).get("conditions") or [])
+    return any(condition.get("reason") == "CiliumIsUp" for condition in conditions)
+
+
+def node_sources(nodes: Sequence[Mapping[str, Any]], cilium_nodes: Sequence[Mapping[str, Any]] = ()) -> list[str]:
+    """The IPv4 addresses of Kubernetes Nodes, and the networks of their pods.
+
+    Cilium has its own pod networks, in a CiliumNode with the Node's name. Its native routing does not masquerade them.
+    """
+    allocations = {one["metadata"]["name"]: one.get("spec", {}).get("ipam") or {} for one in cilium_nodes}
     found = []
     for node in nodes:
         addresses = node.get("status", {}).get("addresses") or []
         found += [one["address"] for one in addresses if one["type"] in _NODE_ADDRESSES]
         found += node.get("spec", {}).get("podCIDRs") or []
+        ipam = allocations.get(node.get("metadata", {}).get("name"), {})
+        found += ipam.get("podCIDRs") or []
+        found += [cidr for pool in ipam.get("pools", {}).get("allocated") or [] for cidr in pool.get("cidrs") or []]
     return sorted(set(filter(_is_ipv4, found)))
 
 

@@ -333,6 +333,7 @@ def openwhisk_report(answer: Mapping[str, Any]) -> Report:
         ],
         "namenodes": dict(answer.get("namenodes") or {}),
         "note": one_line(answer.get("problem", "")),
+        "token_problem": answer.get("token_problem", ""),
         "stopped": bool(answer.get("stopped")),
     }
 

@@ -139,7 +139,7 @@ def platform_problems(report: Report) -> list[str]:
     return [
         *by_reason("EKS", parts),
         *([f"OpenWhisk: {registered_text(platform)}"] if differs else []),
-        *([f"OpenWhisk: {platform['note']}"] if platform["note"] else []),
+        *(f"OpenWhisk: {text}" for text in (platform["note"], platform.get("token_problem")) if text),
     ]
 
 

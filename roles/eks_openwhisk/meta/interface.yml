@@ -15,7 +15,7 @@ results:
   _eks_openwhisk_jars: the registered deployments, and their jar's expected checksum and given path; after inspect_jars.yml
   _eks_openwhisk_listed_releases: the result of helm list
   _eks_openwhisk_namenode_key: the secret key that the NameNodes require; empty if the release has none yet
-  _eks_openwhisk_namenodes: the running NameNodes and the limit of each deployment; defined after status.yml
+  _eks_openwhisk_namenodes: each deployment's running NameNodes and limit, and the token_problem; defined after status.yml
   _eks_openwhisk_own_certificate: whether the user supplies the TLS certificate
   _eks_openwhisk_registered: the NameNode deployments that OpenWhisk has as actions
   _eks_openwhisk_release: the comparison of the Helm release with the settings

@@ -32,6 +32,8 @@
     image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ eks_openwhisk_image_digests }}"
     registry_password: "{{ __eks_openwhisk_registry_password or omit }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig if __eks_openwhisk_has_cluster and not __eks_openwhisk_follows_tags else omit }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
     # Any version that the chart accepts gives the same images
     kubernetes_version: "{{ '1.35' if lambdafs_eks_version == 'auto' else lambdafs_eks_version }}"

@@ -93,7 +93,7 @@ argument_specs:
         default: https://repo.mysql.com/RPM-GPG-KEY-mysql-2025
         description:
           - URL of the repository's signing key, which is needed only to install packages.
-          - The default expires on 2027-10-23. MySQL publishes each renewal under a new name.
+          - The default expires on 2027-10-23. An expired C(RPM-GPG-KEY-mysql-YEAR) is replaced by its renewal of a later year.
       ndb_common_apt_key_fingerprint:
         type: str
         default: BCA43417C3B485DD128EC6D4B7B3B788A8D3785C

@@ -10,7 +10,7 @@
 
     - name: Download the MySQL repository key
       lambdafs.cluster._download:
-        url: "{{ ndb_common_apt_key }}"
+        url: "{{ __ndb_common_key_url }}"
         setting: ndb_common_apt_key
         dest: "{{ _ndb_common_plan.keyring }}.new"
         owner: root

@@ -25,6 +25,11 @@ __ndb_common_apt: "{{ _ndb_common_plan.apt }}"
 __ndb_common_suite_url: >-
   {{ ndb_common_apt_repository }}/{{ __ndb_common_host.distribution }}/dists/{{ __ndb_common_host.codename }}
 
+# ndb_common_apt_key, or the renewal that check_key.yml has found for it
+__ndb_common_key_url: >-
+  {{ ndb_common_apt_key
+     | lambdafs.cluster._renewed_key_url(__ndb_common_renewals.results | default([]), ndb_common_apt_key_fingerprint) }}
+
 # The AMIs of the new instances that will install MySQL's packages, by tier. A custom AMI may include the NDB binaries
 __ndb_common_package_images: >-
   {{ preflight_images | dict2items | selectattr('key', 'in', _preflight_account.launching | select('match', 'ndb_') | list)

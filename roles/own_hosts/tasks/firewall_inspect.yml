@@ -15,6 +15,18 @@
     - lambdafs_firewall | bool and lambdafs_eks | bool
     - __lambdafs_scope.playbook == 'site' or 'openwhisk' not in ansible_skip_tags
 
+- name: List Cilium's pod networks for the firewall
+  kubernetes.core.k8s_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    api_version: cilium.io/v2
+    kind: CiliumNode
+  connection: local
+  delegate_to: localhost
+  run_once: true
+  register: __own_hosts_cilium_nodes
+  failed_when: __own_hosts_cilium_nodes is failed and __lambdafs_scope.playbook == 'site'
+  when: __own_hosts_nodes.resources | default([]) | lambdafs.cluster._has_cilium
+
 - name: Determine whom the firewall admits
   ansible.builtin.set_fact:
     __own_hosts_members:
@@ -22,7 +34,7 @@
       kubernetes: >-
         {{ __own_hosts_nodes.resources | default([])
            | lambdafs.cluster._namenode_nodes(_own_hosts_plan.invoker_label if eks_openwhisk_affinity | bool else '')
-           | lambdafs.cluster._node_sources }}
+           | lambdafs.cluster._node_sources(__own_hosts_cilium_nodes.resources | default([])) }}
       operators: "{{ __lambdafs_operator_cidrs }}"
   run_once: true
 

@@ -65,6 +65,7 @@ __status_openwhisk:
   wanted: "{{ lambdafs_namenode_deployments }}"
   deployments: "{{ _eks_openwhisk_registered.deployments | default([]) }}"
   namenodes: "{{ _eks_openwhisk_namenodes.namenodes | default({}) }}"
+  token_problem: "{{ _eks_openwhisk_namenodes.token_problem | default('') }}"
 __status_certificates: >-
   {{ [{'what': "certificate of OpenWhisk's API", 'not_after': _eks_openwhisk_certificate_info.not_after}]
      if (_eks_openwhisk_certificate_info | default({})).not_after is defined else [] }}

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.modules import _openwhisk_images_info as openwhisk_images_info
 
-from tests.container_registry import FORM, Registry, serving
+from tests.container_registry import DIGEST, FORM, Registry, serving
 
 KIND = "generic-namenode:10"
 
@@ -23,6 +24,7 @@ class Module:
 
     def __init__(self) -> None:
         self.params = {"kinds": [KIND], "timeout": 60.0, "values": {}, "registry_password": None}
+        self.params |= {"kubeconfig": None, "image_registry": ""}
         self.result: dict[str, Any] = {}
         self.warnings: list[str] = []
         self.warn = self.warnings.append
@@ -77,3 +79,21 @@ def test_an_unreachable_registry_is_only_a_warning(monkeypatch: pytest.MonkeyPat
     module = left(monkeypatch, manifest(gone.address, "own/namenode:1"))
     assert {image["state"] for image in module.result["images"]} == {"unknown"}
     assert len(module.warnings) == 1
+
+
+@pytest.mark.parametrize(("kept", "is_rejected"), [(DIGEST, False), ("sha256:older", False), ("sha256:deleted", True)])
+def test_a_kept_digest_must_still_be_there(monkeypatch: pytest.MonkeyPatch, kept: str, is_rejected: bool) -> None:
+    with serving(registry("ow/controller:1", "ow/kafka:1", "own/namenode:1", "own/namenode:sha256:older")) as served:
+        installed = [f"{served.address}/own/namenode:1@{kept}", f"{served.address}/own/replaced:1@sha256:deleted"]
+        monkeypatch.setattr(openwhisk_images_info, "_installed_images", lambda _module: installed)
+        message = left(monkeypatch, manifest(served.address, "own/namenode:1")).result.get("msg", "")
+        assert (f"{installed[0]} (the tag now has {DIGEST})" in message, bool(message)) == (is_rejected,) * 2
+        # The settings follow the advice
+        served.images[f"own/namenode:{DIGEST}"] = FORM
+        assert "msg" not in left(monkeypatch, manifest(served.address, f"own/namenode:1@{DIGEST}")).result
+
+
+def test_an_unusable_kubeconfig_is_only_a_warning(tmp_path: Path) -> None:
+    module = Module()
+    module.params |= {"kubeconfig": str(tmp_path / "none"), "namespace": "openwhisk", "release": "owdev"}
+    assert (openwhisk_images_info._installed_images(module), len(module.warnings)) == ([], 1)

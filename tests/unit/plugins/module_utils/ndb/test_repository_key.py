@@ -9,7 +9,11 @@ from datetime import UTC, datetime
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.openpgp import gpg_key_listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.packages import is_repository_disabled
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.role_checks import repository_key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.role_checks import (
+    key_renewal_years,
+    renewed_key_url,
+    repository_key_problems,
+)
 
 from tests.unit.problems import assert_names
 
@@ -57,6 +61,18 @@ def test_a_key_is_valid_until_its_last_renewal_ends(keys, monkeypatch, text, yea
     assert fingerprint in listing
     problems = repository_key_problems(listing, fingerprint, "https://a/key", "https://a/apt")
     assert_names(problems, *([] if is_valid else ["ndb_common_apt_key_fingerprint"]))
+
+
+def test_an_expired_key_is_replaced_only_by_its_valid_renewal(keys, monkeypatch):
+    fingerprint, texts = keys
+    monkeypatch.setattr(time, "time", datetime(2027, 1, 1, tzinfo=UTC).timestamp)
+    url = "https://a/RPM-GPG-KEY-mysql-2023"
+    assert key_renewal_years(url, texts["first"]) == [2027, 2026, 2025, 2024]
+    assert [key_renewal_years(url, text) for text in (texts["renewed"], texts["revoked"], "")] == [[], [], []]
+    assert key_renewal_years("https://a/key-2023", texts["first"]) == []
+    renewals = [{"item": 2027}, {"item": 2026, "content": texts["first"]}, {"item": 2025, "content": texts["renewed"]}]
+    assert renewed_key_url(url, renewals, fingerprint) == "https://a/RPM-GPG-KEY-mysql-2025"
+    assert renewed_key_url(url, renewals, "0" * 40) == renewed_key_url(url, renewals[:2], fingerprint) == url
 
 
 @pytest.mark.parametrize("text", ["", "<html>Not found</html>", "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQ\n=AAAA\n"])

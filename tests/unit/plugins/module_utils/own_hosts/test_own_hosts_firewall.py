@@ -18,6 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewal
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
     firewall_plan,
     firewall_setting_problems,
+    has_cilium,
     node_sources,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
@@ -166,6 +167,19 @@ def test_nodes_are_admitted_with_their_pods():
     addresses = [{"type": kind, "address": one} for kind, one in [*reported.items(), ("InternalIP", "fd00::9")]]
     node = {"spec": {"podCIDRs": ["10.42.0.0/24", "fd01::/64"]}, "status": {"addresses": addresses}}
     assert node_sources([node, {"spec": {}, "status": {}}]) == ["10.0.0.9", "10.42.0.0/24", "128.110.0.9"]
+
+
+def test_ciliums_pod_networks_are_admitted_only_for_the_given_nodes():
+    allocations = {
+        "cluster-pool": {"podCIDRs": ["10.0.1.0/24", "fd00::/120"], "pools": {}},
+        "multi-pool": {"pools": {"allocated": [{"pool": "default", "cidrs": ["10.10.0.0/27"]}]}},
+        "control-plane": {"podCIDRs": ["10.0.0.0/24"]},
+    }
+    of_cilium = [{"metadata": {"name": name}, "spec": {"ipam": ipam}} for name, ipam in allocations.items()]
+    status = {"conditions": [{"type": "NetworkUnavailable", "status": "False", "reason": "CiliumIsUp"}]}
+    nodes = [{"metadata": {"name": name}, "status": status} for name in ("cluster-pool", "multi-pool", "new")]
+    assert node_sources(nodes, of_cilium) == ["10.0.1.0/24", "10.10.0.0/27"]
+    assert (has_cilium(nodes), has_cilium([{"status": {"conditions": [{"type": "Ready"}]}}])) == (True, False)
 
 
 @pytest.mark.parametrize(

@@ -188,3 +188,8 @@ def test_text_json_and_html_report_the_same_problems(is_deployed: bool) -> None:
     assert found["problems"] == ([drift, "NDB: data-1 starting"] if is_deployed else [])
     assert [line.strip() for line in in_text.splitlines()] == found["problems"]
     assert [*map(html.unescape, re.findall("<li>(.*)</li>", in_html))] == found["problems"]
+
+
+def test_an_invokers_token_is_a_problem():
+    platform = report({}, [], [], openwhisk() | {"token_problem": "a token expired"})["openwhisk"]
+    assert "OpenWhisk: a token expired" in status_page(status_with_problems(running(openwhisk=platform)))
