@@ -12,7 +12,6 @@ export LC_ALL := C.UTF-8
 export PYTHONDONTWRITEBYTECODE :=
 
 VENV := .venv/.synced
-LOCKS := requirements.txt requirements-dev.txt requirements-figures.txt
 SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
 WORKERS := auto
@@ -145,7 +144,7 @@ bench: venv system-test ## time site.yml (first run, reruns, many clients), the 
 
 ##@ Set up
 .PHONY: venv
-venv: .venv/.clients .venv/.awx ## .venv with the locked Python packages, Helm, kubectl and awx.awx
+venv: .venv/.clients .venv/.awx ## .venv with Python, the locked packages, Helm, kubectl and awx.awx
 
 .venv/.awx: $(VENV) tools/awx_collection.sh
 	$(call heading,awx.awx)
@@ -158,7 +157,7 @@ venv: .venv/.clients .venv/.awx ## .venv with the locked Python packages, Helm, 
 	@touch $@
 
 .PHONY: moved
-$(VENV): requirements-dev.txt .python-version tools/venv.sh tools/sync_packages.sh $(shell tools/venv_moved.sh && echo moved)
+$(VENV): requirements-dev.txt .python-version tools/venv.sh tools/sync_packages.sh tools/python-packages.txt $(shell tools/venv_moved.sh && echo moved)
 	$(call heading,Python packages)
 	@tools/venv.sh requirements-dev.txt
 	@touch $@

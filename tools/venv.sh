@@ -1,37 +1,25 @@
 #!/usr/bin/env bash
-# Creates .venv and installs exactly what the given lock file lists.
-# PYTHON names the interpreter. The default is the first on PATH that is at least as new as .python-version.
+# Creates .venv and installs exactly what the given lock file lists. find_python.sh selects the interpreter.
 set -euo pipefail
 
 lock=$1
 venv=.venv
 version=$(<.python-version)
-PATH=${PATH#"$PWD/$venv/bin:"}
+PATH=${PATH//"$PWD/$venv/bin:"/} # make adds it, and so does an activated environment
 
-usable() {
-  "$1" -c "import sys; sys.exit(sys.version_info < (${version/./, }))" 2>/dev/null
+is_usable() {
+  "$venv/bin/python" -c "import pip, sys; sys.exit(sys.version_info < (${version/./, }))" 2>/dev/null
 }
 
-find_python() {
-  local candidate
-  for candidate in ${PYTHON:-python$version python3}; do
-    if usable "$candidate"; then
-      echo "$candidate"
-      return
-    fi
-  done
-}
-
-if tools/venv_moved.sh && usable "$venv/bin/python"; then
-  PYTHON=${PYTHON:-$(realpath "$venv/bin/python")}
+# An interpreter that was fetched follows its pins. A copy of the checkout fetches its own
+previous=$(sed -n 's/^executable = //p' "$venv/pyvenv.cfg" 2>/dev/null) || previous=
+if [[ $previous == */.cache/python/bin/* ]]; then
+  python3 tools/fetch_python.py tools/python-packages.txt .cache/python
+elif is_usable; then
+  export PYTHON=${PYTHON:-$previous}
 fi
-python=$(find_python)
-if [ -z "$python" ]; then
-  echo "venv: ${PYTHON:-python3} is $("${PYTHON:-python3}" --version 2>&1), expected Python $version or newer;" \
-    "install one as docs/installation.md describes, or name it: make venv PYTHON=/path/to/python" >&2
-  exit 1
-fi
-if tools/venv_moved.sh || ! usable "$venv/bin/python" || ! "$venv/bin/python" -m pip --version >/dev/null 2>&1; then
+if tools/venv_moved.sh || ! is_usable; then
+  python=$(tools/find_python.sh)
   "$python" -m venv --clear "$venv"
 fi
 
@@ -41,3 +29,7 @@ if [ "$("$venv/bin/uv" --version 2>/dev/null | cut -d' ' -f2)" != "${uv_pin#uv==
 fi
 
 tools/sync_packages.sh "$lock"
+
+# ansible-core 2.22.1 imports DSA before it reads any setting, and cryptography 51 warns about that in every command
+packages=$("$venv/bin/python" -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
+echo 'import warnings; warnings.filterwarnings("ignore", "DSA is deprecated")' >"$packages/lambdafs_warnings.pth"
