@@ -14,14 +14,30 @@ dependencies:
   ansible_runner:
     package_pip: ansible-runner==2.4.3
   galaxy: requirements.yml
-  python: requirements.in
+  python: requirements-libraries.in
   system: bindep.txt
+  # What other collections require for plugins that this one does not use
+  exclude:
+    python:
+      - aiobotocore # accepts few versions of botocore
+      - jsonschema
+      - textfsm
+      - ttp
+      - xmltodict
+    system:
+      - cryptsetup
+      - kubernetes-client
+      - python3-cryptography # the lock has a newer one
+      - python3-openssl
 additional_build_files:
   - src: requirements.txt
     dest: locks
 additional_build_steps:
-  prepend_builder:
-    - COPY _build/locks/requirements.txt /tmp/requirements.txt
-    # Without hashes, which pip takes for all packages or for none, and without the collections of PyPI's ansible
-    - RUN sed -nE '/^ansible(-core)?==/d; s/^([^ =]+==[^\\]+) .$/\1/p' /tmp/requirements.txt > /tmp/constraints.txt
-    - ENV PIP_CONSTRAINT=/tmp/constraints.txt
+  # Every stage starts from the base, so the constraints apply to each run of pip
+  prepend_base:
+    - COPY _build/locks/requirements.txt /etc/lambdafs/requirements.txt
+    # Without hashes, which pip takes for all packages or for none
+    - RUN sed -nE 's/^([^ =]+==[^\\]+) .$/\1/p' /etc/lambdafs/requirements.txt > /etc/lambdafs/constraints.txt
+    - ENV PIP_CONSTRAINT=/etc/lambdafs/constraints.txt
+    # ansible-core 2.22.1 imports DSA, and cryptography 51 warns about that in every job
+    - ENV PYTHONWARNINGS=ignore:DSA

@@ -21,7 +21,7 @@ dependencies:
   community.aws: ">=12.0.0,<13.0.0"
   community.crypto: ">=3.0.0,<4.0.0"
   community.general: ">=14.0.0,<15.0.0"
-  kubernetes.core: ">=6.2.0,<7.0.0"
+  kubernetes.core: ">=6.6.0,<7.0.0"
 # Excluded from the tarball: the lab, the tests that need it, and the tools of this repository with their output
 build_ignore:
   - .ansible

@@ -16,4 +16,4 @@ collections:
   - name: community.general
     version: ">=14.0.0,<15.0.0"
   - name: kubernetes.core
-    version: ">=6.2.0,<7.0.0"
+    version: ">=6.6.0,<7.0.0"

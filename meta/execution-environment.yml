@@ -3,5 +3,5 @@
 version: 3
 dependencies:
   galaxy: requirements.yml
-  python: requirements.in
+  python: requirements-libraries.in
   system: bindep.txt

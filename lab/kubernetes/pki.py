@@ -1,4 +1,4 @@
-"""The keys and certificates of one cluster: without key identifiers, as those of EKS."""
+"""The keys and certificates of one cluster: with the key identifiers that those of EKS have."""
 
 from __future__ import annotations
 
@@ -67,6 +67,7 @@ def make(files: Files, names: list[str], addresses: list[str]) -> None:
         _begin(ca_name, ca_name, ca_key)
         .add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
         .add_extension(usage, critical=True)
+        .add_extension(x509.SubjectKeyIdentifier.from_public_key(ca_key.public_key()), critical=False)
         .sign(ca_key, hashes.SHA256())
     )
     _write(files.ca, files.ca_key, ca, ca_key)
@@ -92,6 +93,8 @@ def _leaf(
     purpose = ExtendedKeyUsageOID.SERVER_AUTH if addresses else ExtendedKeyUsageOID.CLIENT_AUTH
     builder = _begin(x509.Name(attributes), issuer, key).add_extension(x509.ExtendedKeyUsage([purpose]), critical=False)
     builder = builder.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+    authority = x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer_key.public_key())
+    builder = builder.add_extension(authority, critical=False)
     alternatives: list[x509.GeneralName] = [x509.DNSName(entry) for entry in names]
     alternatives += [x509.IPAddress(ipaddress.IPv4Address(entry)) for entry in addresses]
     if alternatives:

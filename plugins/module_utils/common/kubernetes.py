@@ -27,6 +27,13 @@ _REQUEST_SECONDS = 30
 _PROXY_SECONDS = 5
 _NOT_FOUND = 404
 _CONFLICT = 409
+# OpenSSL's words
+_STRICT_REASONS = (
+    "Missing Authority Key Identifier",
+    "Missing Subject Key Identifier",
+    "CA cert does not include key usage extension",
+    "Basic Constraints of CA cert not marked critical",
+)
 _APIS = {
     **dict.fromkeys(("daemonsets", "deployments", "replicasets", "statefulsets"), "/apis/apps/v1"),
     "jobs": "/apis/batch/v1",
@@ -164,7 +171,16 @@ class Release:
             message = f"{method} {path}: HTTP {error.status} {error.reason}"
             raise KubernetesError(message, error.status or 0, _explanation(error.body)) from error
         except (HTTPError, ValueError) as error:
-            raise KubernetesError(f"{method} {path}: {error}") from error
+            raise KubernetesError(f"{method} {path}: {_strict_rejection(error) or error}") from error
+
+
+def _strict_rejection(error: Exception) -> str | None:
+    """The message if the cluster's certificates fail only the strict verification that urllib3 has used since 2.4."""
+    reason = next((reason for reason in _STRICT_REASONS if reason in str(error)), None)
+    return reason and (
+        f"Python rejects the cluster's certificates ({reason}), expected the extensions that RFC 5280 requires; "
+        "regenerate the cluster's CA, or install libraries that accept it: pip install 'urllib3<2.4' 'kubernetes<37'"
+    )
 
 
 def name_of(item: Object) -> str:

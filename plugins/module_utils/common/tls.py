@@ -11,7 +11,7 @@ from typing import Any
 def client_context(**trusted: Any) -> ssl.SSLContext:
     """Python's default verification, without the strict check that was added in 3.13.
 
-    That check requires key identifiers, which the certificates of mysqld and of EKS clusters lack.
+    That check requires key identifiers, which the certificates of mysqld lack.
 
     Args:
         trusted: arguments of ssl.create_default_context: cafile, cadata.

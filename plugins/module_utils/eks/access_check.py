@@ -6,17 +6,12 @@ from __future__ import annotations
 import base64
 import http.client
 import json
-import ssl
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Any
 from urllib.parse import urlsplit
 
 from ..common.tls import client_context
 from .preflight import Access
-
-with suppress(ImportError):  # a dependency of boto3, whose absence is reported elsewhere
-    from urllib3.util.ssl_ import create_urllib3_context
 
 # The prefix of an EKS token, and the header that names its cluster
 PREFIX = "k8s-aws-v1."
@@ -72,13 +67,3 @@ def query_access(cluster: Mapping[str, Any], token: str) -> Access:
         return Access(0, words=" ".join(str(error).split()))
     finally:
         server.close()
-
-
-def library_problem() -> str | None:
-    """The message if the Kubernetes Python client would reject the certificate of every EKS cluster, or None."""
-    if not create_urllib3_context().verify_flags & ssl.VERIFY_X509_STRICT:
-        return None
-    return (
-        "This urllib3 rejects the certificates of EKS clusters, which lack key identifiers; expected urllib3 before "
-        "2.4: install the versions in requirements.txt"
-    )

@@ -170,4 +170,5 @@ def _allocatable(node: Mapping[str, Any], resource: str) -> Decimal:
     from kubernetes.utils import parse_quantity
 
     quantity = node.get("status", {}).get("allocatable", {}).get(resource, "0")
-    return Decimal(parse_quantity(quantity))
+    parse: Any = parse_quantity
+    return Decimal(parse(quantity))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import subprocess
+import sys
 import sysconfig
 import venv
 from dataclasses import dataclass, replace
@@ -16,6 +17,8 @@ from tests.e2e.harness.site import CHECKOUT, Site
 _NEED_ANSIBLE_12 = ("8a8a99d", "991f2bb")
 """The releases from before Ansible 15. The first one's inventory cannot read the tags with a newer amazon.aws."""
 _ANSIBLE_12 = ("ansible==12.3.0", "ansible-core==2.19.14")
+_EARLIER_LIBRARIES = ("kubernetes==36.0.3", "urllib3==2.3.0")
+"""Up to 0.10.0, preflight on AWS rejects a newer urllib3, which a newer Kubernetes client requires."""
 
 
 @dataclass(frozen=True)
@@ -68,9 +71,17 @@ def _with_ansible_12(released: Site) -> Site:
     return replace(released, environment=environment, ansible_playbook=str(programs / "ansible-playbook"))
 
 
+def _with_earlier_libraries(released: Site) -> Site:
+    """The same checkout, with the libraries that its preflight accepts in front of today's."""
+    target = released.checkout / ".cache" / "libraries"
+    install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--no-deps", f"--target={target}"]
+    subprocess.run([*install, *_EARLIER_LIBRARIES], check=True)
+    return replace(released, environment=released.environment | {"PYTHONPATH": str(target)})
+
+
 def checked_out(site: Site, commit: str, directory: Path) -> Site:
     """The same lab, used from a checkout of the release with its own inventory and chart."""
-    released = site.of_checkout(extract_release(commit, directory))
+    released = _with_earlier_libraries(site.of_checkout(extract_release(commit, directory)))
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
     released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
     if commit in _NEED_ANSIBLE_12:

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ...common.aws_resources import select_security_group, vm_groups
-from ...eks.access_check import create_token, library_problem, query_access
+from ...eks.access_check import create_token, query_access
 from ...eks.preflight import (
     access_problem,
     access_warning,
@@ -456,7 +456,6 @@ def _examine_key_pair(account: Account, wanted: Wanted, report: Report) -> None:
 def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
     if not wanted.eks_cluster:
         return
-    report.add(library_problem())
     found = account.find("eks", "describe_cluster", "cluster", name=wanted.eks_cluster)
     if found is None:
         report.add(authentication_problem(wanted.eks_authentication_mode))
