@@ -54,10 +54,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 {
                     "before_header": str(file),
                     "after_header": str(file),
-                    "before": before.decode(errors="replace"),
-                    "after": report.files[file].decode(),
+                    "before": report.before[file].decode(errors="replace"),
+                    "after": after.decode(),
                 }
-                for file, before in report.before.items()
-                if file.suffix in (".csv", ".json", ".txt")
+                for file, after in report.files.items()
+                if file in report.before and file.suffix in (".csv", ".json", ".txt")
             ]
         return result
