@@ -121,12 +121,7 @@ def drawn(images: dict[str, bytes]) -> set[str]:
 def test_the_figure_has_both_systems_and_is_the_same_for_the_same_results(tmp_path: Path) -> None:
     rows, _ = report_of([measured(tmp_path / "one", TEXT, latency_ms=LATENCY, live_namenodes=[4])], PRICES)
     images = experiment_figure.images_of(rows)
-    columns: tuple[str, ...] = (
-        "throughput_ops_per_s",
-        "latency_mean_ms",
-        "usd_per_million_ops",
-    )
-    columns += ("lifetime_usd_per_million_ops", "use_usd_per_million_ops")
+    columns = ("throughput_ops_per_s", "latency_mean_ms", "latency_p50_ms", "latency_p99_ms", "usd_per_million_ops")
     assert drawn(images) == {f"{system}-{column}" for system in ("lambdafs", "hopsfs") for column in columns}
     assert images["png"].startswith(b"\x89PNG")
     assert experiment_figure.images_of(rows) == images
@@ -194,7 +189,10 @@ def test_each_panel_with_data_is_a_pdf_of_one_column_without_a_caption(tmp_path:
         assert (b"/FontFile2" in content, b"/Type3" in content) == (True, False)
     assert files["figure-caption.txt"].decode().splitlines()[:2] == [
         "Not representative of λFS or HopsFS: a fake",
-        "one: means of up to 2 runs, with minimum and maximum",
+        (
+            "one: means of up to 2 runs, with minimum and maximum. Load: 4 to 8 client threads on 1 to 2 VMs, 3,072"
+            " operations per thread and trial."
+        ),
     ]
     assert experiment_figure.files_of(rows) == files
 
