@@ -99,8 +99,10 @@ def test_tables_and_figures_have_both_systems(tmp_path: Path) -> None:
     assert [row["second"] for row in tables["timeline"]] == ["1", "2", "1", "2"]
     images = workload_images(runs)
     assert drawn({"svg": images["latency.svg"]}) == {"lambdafs-stat", "lambdafs-create request", "hopsfs-stat"}
-    assert {"lambdafs-live_namenodes", "hopsfs-lifetime_usd"} <= drawn({"svg": images["timeline.svg"]})
+    assert {"lambdafs-live_namenodes", "hopsfs-servers_usd"} <= drawn({"svg": images["timeline.svg"]})
     assert {"panels/distribution-stat.pdf", "panels/timeline-namenodes.pdf", "timeline-caption.txt"} <= images.keys()
+    assert "hopsfs-lifetime_usd" not in drawn({"svg": images["timeline.svg"]})
+    assert "panels/timeline-namenode-cost.pdf" in images
 
 
 @pytest.mark.slow
