@@ -45,4 +45,6 @@ def _type_of(shape: Shape) -> type:
 
 
 def _fits(value: Any, expected: type) -> bool:
-    return type(value) is expected or (expected is float and type(value) is int)
+    if isinstance(value, bool):  # which Python counts as a whole number
+        return expected is bool
+    return isinstance(value, int | float if expected is float else expected)
