@@ -64,7 +64,7 @@ KNOWS_THE_LAB = re.compile(
 ON_THE_CONTROL_NODE = re.compile(
     r"_?(?:aws|ec2|eks|experiment|helm|iam|openwhisk|scaling)_|(?:_?deployment_[a-z]+|_deadline|_validate_settings)\b"
 )
-OLDEST_ON_VMS = "3.8"
+OLDEST_ON_VMS = "3.9"
 # M(...) is a link in a plugin's documentation, not a use
 COLLECTION_NAME = re.compile(
     r"(?<!M\()\b(?P<collection>(?:amazon|ansible|awx|community|kubernetes)\."
@@ -112,47 +112,6 @@ def modules_of(importer: Path, imported: ast.ImportFrom) -> list[Path]:
     if (ROOT / path).is_dir():
         return [path / f"{alias.name}.py" for alias in imported.names]
     return [path.with_suffix(".py")]
-
-
-class NewTypes(ast.NodeVisitor):
-    """Finds `list[str]`, `Callable[…]` and `TypeAlias` where Python 3.8 evaluates them, which it cannot."""
-
-    def __init__(self) -> None:
-        self.names = {"dict", "frozenset", "list", "set", "tuple", "type"}
-        self.lines: list[int] = []
-
-    def visit_ImportFrom(self, node: ast.ImportFrom) -> None:
-        if node.module in {"collections", "collections.abc"}:
-            self.names |= {alias.asname or alias.name for alias in node.names}
-        if node.module == "typing" and "TypeAlias" in {alias.name for alias in node.names}:
-            self.lines.append(node.lineno)
-
-    def visit_If(self, node: ast.If) -> None:
-        if ast.unparse(node.test) != "TYPE_CHECKING":
-            self.generic_visit(node)
-
-    def visit_arg(self, node: ast.arg) -> None:
-        """Pass over an argument, which has nothing but an annotation."""
-
-    def visit_AnnAssign(self, node: ast.AnnAssign) -> None:
-        if node.value:
-            self.visit(node.value)
-
-    def visit_FunctionDef(self, node: ast.FunctionDef) -> None:
-        for part in (*node.decorator_list, node.args, *node.body):
-            self.visit(part)
-
-    def visit_Subscript(self, node: ast.Subscript) -> None:
-        if isinstance(node.value, ast.Name) and node.value.id in self.names:
-            self.lines.append(node.lineno)
-        self.generic_visit(node)
-
-
-def new_types(path: Path) -> list[str]:
-    """Return `path:line` for every such type outside of annotations."""
-    finder = NewTypes()
-    finder.visit(ast.parse(text_of(path)))
-    return [f"{path}:{line}" for line in sorted(set(finder.lines))]
 
 
 def load(path: str) -> Any:
@@ -238,15 +197,10 @@ def test_what_runs_on_vms_keeps_to_the_oldest_python_that_ansible_takes_there(on
         "--violations",
         "--no-tips",
         f"-t={OLDEST_ON_VMS}-",
-        *("--exclude", "typing.TypeAlias"),  # only annotations name it, as the next test holds
     ]
     found = subprocess.run([*vermin, *map(str, on_vms)], cwd=ROOT, check=False, text=True, capture_output=True)
     code, shown = found.returncode, found.stdout + found.stderr
     assert code == 0, shown
-
-
-def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) -> None:
-    assert [place for path in on_vms for place in new_types(path)] == []
 
 
 def test_every_package_of_module_utils_has_a_layer():

@@ -23,8 +23,8 @@ from .replacement import replace_file
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-    Progress = Callable[[str], None]
-    Work = Callable[[Progress], "dict[str, Any]"]
+Progress = Callable[[str], None]
+Work = Callable[[Progress], dict[str, Any]]
 
 JOB_SPEC: dict[str, dict[str, Any]] = {
     "job": {"type": "str", "default": ""},

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Modules with options that mix secrets with ordinary values, such as the properties of a configuration file.
 
-Such an option is not `no_log`: Ansible would mask each of its values, also one such as `1` or `true`, and since
-ansible-core 2.22 for the rest of the run. The module's action plugin names the secrets in the option `hidden` instead.
+Such an option is not `no_log`: Ansible would mask each of its values, also one such as `1` or `true`, for the
+rest of the run. The module's action plugin names the secrets in the option `hidden` instead.
 The module removes them itself, because the connection prints its output from -vvv on.
 """
 
@@ -13,13 +13,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.secrets import register_secrets
 
 from .redaction import Redactor
-
-try:
-    from ansible.module_utils.secrets import register_secrets
-except ImportError:
-    register_secrets = None
 
 # Other keys are data for later tasks, which a coincidence with a secret must not change
 _TEXTS = ("msg", "cmd", "stdout", "stderr", "stdout_lines", "stderr_lines", "module_stdout", "module_stderr")
@@ -74,5 +70,4 @@ def _redacted_diff(diff: Any, redactor: Redactor) -> Any:
 def hide(module: AnsibleModule, secrets: Iterable[str]) -> None:
     """Make Ansible hide these values, and no other value of the module's options."""
     module.no_log_values = set(secrets)
-    if register_secrets:
-        register_secrets(module.no_log_values)
+    register_secrets(module.no_log_values)

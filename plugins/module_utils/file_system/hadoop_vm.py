@@ -4,10 +4,8 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shlex
-import typing
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -31,8 +29,7 @@ TIME_UNITS = (
 )
 _CAP_SYS_TIME = 25
 
-# collections.abc is not subscriptable in Python 3.8, which VMs may run
-ShowUnit = typing.Callable[[str], str]
+ShowUnit = Callable[[str], str]
 
 
 @dataclass(frozen=True)
@@ -123,8 +120,7 @@ def unlinked(links: Mapping[str, str]) -> list[str]:
     """
 
     def leads(link: str, place: str) -> bool:
-        # Path.readlink came with Python 3.9
-        return Path(link).is_symlink() and os.readlink(link) == place and Path(place).exists()
+        return Path(link).is_symlink() and Path(link).readlink() == Path(place) and Path(place).exists()
 
     return [link for link, place in links.items() if not leads(link, place)]
 

@@ -86,6 +86,6 @@ def checksum_of(path: Path) -> str:
 def target_of(link: str) -> str:
     """Return the target of a symbolic link; empty if the path is not a readable link."""
     try:
-        return os.readlink(link)  # Path.readlink came with Python 3.9
+        return os.readlink(link)  # noqa: PTH115 # the exact text, which Path would normalize
     except OSError:
         return ""

@@ -122,7 +122,7 @@ def write(content: Content, target: Path, secrets: Sequence[str] = ()) -> None:
         shutil.copyfile(content.source, target)
         return
     redactor = Redactor(filter(is_distinctive, secrets))
-    # Python 3.8 has no parenthesized context managers
+    # Python 3.9 has no parenthesized context managers
     with target.open("wb") as raw, gzip.GzipFile("", "wb", 6, raw, mtime=0) as compressed:  # noqa: SIM117
         with tarfile.open(fileobj=compressed, mode="w|", format=tarfile.PAX_FORMAT) as archive:
             for path, relative in _walk(content.source, "", content.excluded, ()):

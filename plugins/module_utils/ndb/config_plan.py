@@ -5,16 +5,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .config_file import Change, ConfiguredNode, of
 from .nodes import DATANODE, MGMD, TITLES, of_kind
 from .parameters import INITIAL, NODE, RESTARTS, SYSTEM, number_of
 
-if TYPE_CHECKING:
-    Configuration = Mapping[int, ConfiguredNode]
-else:
-    Configuration = Mapping  # Python 3.8 has no generic types at run time
+Configuration = Mapping[int, ConfiguredNode]
 
 _WARNINGS = {
     SYSTEM: "a restart of the whole cluster",

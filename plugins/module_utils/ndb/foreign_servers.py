@@ -5,12 +5,10 @@
 from __future__ import annotations
 
 import re
-import typing
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-# collections.abc is not subscriptable in Python 3.8, which VMs may run
-Process = typing.Mapping[str, Any]
+Process = Mapping[str, Any]
 
 # By unit of the collection, the process names of the same kind of server
 _NAMES = {

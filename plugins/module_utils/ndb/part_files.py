@@ -122,7 +122,7 @@ def pack(source: Path, target: Path, progress: Callable[[str], None], piece_byte
     members = sorted(path for path in moved.rglob("*") if path.is_file())
     size = sum(path.stat().st_size for path in members)
     splitter = _Splitter(target / f"{source.name}{ARCHIVE}", piece_bytes, progress)
-    # Python 3.8 cannot set the level of a tar stream, and the default is several times slower
+    # Before Python 3.12, a tar stream has a fixed level, which is several times slower
     compressed = gzip.GzipFile("", "wb", 1, cast(BinaryIO, splitter), mtime=0)
     with compressed, tarfile.open(fileobj=compressed, mode="w|", bufsize=BLOCK_BYTES) as archive:
         archive.copybufsize = BLOCK_BYTES  # type: ignore[attr-defined] # not in the type stubs

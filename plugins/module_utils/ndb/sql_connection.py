@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
@@ -26,9 +26,6 @@ try:
     PYMYSQL_ERROR = None
 except ImportError:
     PYMYSQL_ERROR = traceback.format_exc()
-
-if TYPE_CHECKING:
-    from typing import TypeAlias
 
 LOGIN_SPEC: dict[str, dict[str, Any]] = {
     "login_socket": {"type": "path"},
@@ -48,7 +45,7 @@ COLLATION = "SET NAMES utf8mb4 COLLATE utf8mb4_0900_ai_ci"
 FIRST_PAUSE = 0.25
 LONGEST_PAUSE = 5.0
 
-Rows: TypeAlias = "Sequence[Sequence[Any]]"
+Rows = Sequence[Sequence[Any]]
 T = TypeVar("T")
 
 

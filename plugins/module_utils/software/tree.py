@@ -102,7 +102,7 @@ def _has_all(ours: Path, theirs: Path) -> bool:
 
 def _is_same(ours: Path, theirs: Path) -> bool:
     if ours.is_symlink() and theirs.is_symlink():
-        return os.readlink(ours) == os.readlink(theirs)  # Path.readlink came with Python 3.9
+        return ours.readlink() == theirs.readlink()
     return ours.is_file() and theirs.is_file() and filecmp.cmp(ours, theirs, shallow=False)
 
 

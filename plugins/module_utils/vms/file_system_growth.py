@@ -8,14 +8,13 @@ import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..common.polling import poll
 
-if TYPE_CHECKING:
-    Device = Mapping[str, Any]
-    Run = Callable[[list[str]], tuple[int, str, str]]
-    """Returns the exit code, the output and the error output of a command."""
+Device = Mapping[str, Any]
+Run = Callable[[list[str]], tuple[int, str, str]]
+"""Returns the exit code, the output and the error output of a command."""
 
 _LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,SIZE,SERIAL,MOUNTPOINT")
 _GIB = 2**30

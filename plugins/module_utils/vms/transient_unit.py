@@ -16,10 +16,8 @@ from .state import parse_properties
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-    # Runs a command and returns its standard output; it reports a failed command itself
-    Run = Callable[[Sequence[str]], str]
-else:
-    Run = Callable  # Python 3.8 has no generic types at run time
+# Runs a command and returns its standard output; it reports a failed command itself
+Run = Callable[[Sequence[str]], str]
 
 ABSENT = "absent"
 RUNNING = "running"

@@ -3,7 +3,7 @@
 
 The utility asks on its standard output and reads a line for each question. Answers that are sent ahead would be taken
 for others: while it waits for followers it asks every minute whether to stop waiting. So each question is answered
-when it is asked. The first one is left open until all followers are connected. Needs Python 3.8.
+when it is asked. The first one is left open until all followers are connected. Needs Python 3.9.
 """
 
 from __future__ import annotations

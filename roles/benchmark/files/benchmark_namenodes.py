@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Watches λFS's NameNodes during a benchmark, and kills them on request. Needs Python 3.8 and kazoo.
+"""Watches λFS's NameNodes during a benchmark, and kills them on request. Needs Python 3.9 and kazoo.
 
 Each live NameNode has an ephemeral znode. The parameter TERMINATE makes a NameNode call System.exit, which the Java
 runtime turns into an error. OpenWhisk then deletes the pod, once its other HTTP requests have finished.

@@ -2,12 +2,11 @@
 """Ends the clients' access to a data node while no management server can, and detects that its peers have done so.
 
 A node closes its listening socket and its clients' connections, and keeps those to its peers. Nothing of this outlasts
-its process. The closed port also tells the peers that the node is about to stop. Needs root, `ss`, and Python 3.8.
+its process. The closed port also tells the peers that the node is about to stop. Needs root, `ss`, and Python 3.9.
 """
 
 from __future__ import annotations
 
-import os
 import socket
 import struct
 import subprocess
@@ -56,7 +55,7 @@ def _sockets(pid: int) -> tuple[list[Socket], list[Socket]]:
     with suppress(FileNotFoundError, ProcessLookupError):
         for descriptor in (process / "fd").iterdir():
             with suppress(FileNotFoundError):  # closed meanwhile
-                links.add(os.readlink(descriptor))  # Python 3.8 has no Path.readlink
+                links.add(str(descriptor.readlink()))
         for name in ("tcp", "tcp6"):
             found += parse_sockets((process / "net" / name).read_text(encoding="ascii"))
     return [one for one in found if one.link in links], [one for one in found if one.link not in links]

@@ -8,7 +8,7 @@ Without a management server, this disconnects the node's clients, and waits unti
 at once if the node does not take part in the cluster, systemd sends SIGTERM. If the other nodes cannot go on without
 an arbitrator, they must disconnect their clients first: that is the job of `--watch`, which runs beside each node.
 
-Needs Python 3.8 and its standard library; ndb_connections.py and ndb_management.py are in the same directory.
+Needs Python 3.9 and its standard library; ndb_connections.py and ndb_management.py are in the same directory.
 """
 
 from __future__ import annotations

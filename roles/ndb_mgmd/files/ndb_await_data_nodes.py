@@ -3,7 +3,7 @@
 
 Data nodes stop through a management server, which has them write a checkpoint first. If all VMs are shut down
 together and the server exited at once, a signal would end them and lose the last commits. Data nodes that keep
-running, as when only this VM is shut down, are not waited for. Needs Python 3.8 and its standard library;
+running, as when only this VM is shut down, are not waited for. Needs Python 3.9 and its standard library;
 ndb_management.py is in the same directory.
 """
 

@@ -7,10 +7,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from typing import TypeAlias
 
 INTEGER_WIDTH = re.compile(r"^(tinyint|smallint|mediumint|int|bigint)\(\d+\)")
 PRIMARY = "PRIMARY"
@@ -69,7 +65,7 @@ class Table:
 
 
 # Tables by name
-Shapes: TypeAlias = "Mapping[str, Table]"
+Shapes = Mapping[str, Table]
 
 
 def normal_type(text: str) -> str:
