@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -34,9 +35,10 @@ from .tuning import UNLABELED
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
 OPERATION_NAMES = {name: BENCHMARKS[name].title or name for name in MEASURED}
 _SIZES = {"clients": "client VMs", "namenodes": "NameNodes"}
+_FAKES = re.compile(r"\b(emulated|fakes?)\b", re.IGNORECASE)
 
 
-def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
+def _plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
     """The name of a row's series `among` all rows."""
     if row.name:
         return row.name
@@ -48,7 +50,7 @@ def series_names(rows: Sequence[Row]) -> dict[Series, str]:
     """The name of each series."""
     firsts = [runs[0] for runs in grouped(rows, Row.series)]
     several = len({row.experiment for row in firsts}) > 1
-    return {row.series(): plain_series_name(row, with_experiment=several, among=firsts) for row in firsts}
+    return {row.series(): _plain_series_name(row, with_experiment=several, among=firsts) for row in firsts}
 
 
 def axis_name(rows: Sequence[Row]) -> str:
@@ -88,9 +90,15 @@ def caveats_of(rows: Sequence[Row]) -> str:
     return ", ".join(dict.fromkeys(row.caveat for row in rows if row.caveat))
 
 
+def has_fakes(rows: Sequence[Row]) -> bool:
+    """Whether the caveat of a run says that it did not measure the real systems."""
+    return any(_FAKES.search(row.caveat) for row in rows)
+
+
 def warning_of(rows: Sequence[Row]) -> str:
     """The heading for results that have a caveat; empty for others."""
-    return f"Not representative of λFS or HopsFS: {caveats}" if (caveats := caveats_of(rows)) else ""
+    label = "Not representative of λFS or HopsFS" if has_fakes(rows) else "Caveat"
+    return f"{label}: {caveats}" if (caveats := caveats_of(rows)) else ""
 
 
 def build_name(row: Row, rows: Sequence[Row]) -> str:

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Any
 from .axis import value_text
 from .captions import OPERATION_NAMES, axis_name, percentile_notes
 from .figure import HAS_MATPLOTLIB, draw_distribution, grid_files, own_style, series_handles
-from .looks import Look, looks_of
 from .panel import Columns, Panel
 from .report import Row, Series, grouped, places_of, size_of
+from .series_styles import SeriesStyle, series_styles
 from .tables import FACTORS, csv_text, factors_of
 
 if TYPE_CHECKING:
@@ -42,17 +42,17 @@ def distribution_images(rows: Sequence[Row]) -> dict[str, bytes]:
     size = size_of(rows)
     places = places_of(rows, size)
     shown = places if len(places) <= len(_LINES) else [places[0], places[-1]]
-    styles = dict(zip(reversed(shown), _LINES, strict=False))
+    lines = dict(zip(reversed(shown), _LINES, strict=False))
     columns: Columns = {
-        value_text(place): (styles[place], "none", f"{axis_name(rows)}: {value_text(place)}") for place in shown
+        value_text(place): (lines[place], "none", f"{axis_name(rows)}: {value_text(place)}") for place in shown
     }
     single = [row for row in rows if row.operation != "random_workload"]
     with own_style():
-        looks, handles, panels = looks_of(rows), series_handles(rows, has_markers=False), []
+        styles, handles, panels = series_styles(rows), series_handles(rows, has_markers=False), []
         for own in grouped(single, attrgetter("operation")):
             if sampled := [row for row in own if row.latency_counts and row.place(size) in (None, *shown)]:
                 title = OPERATION_NAMES[own[0].operation]
-                plot = partial(_draw, rows=sampled, size=size, looks=looks, styles=styles)
+                plot = partial(_draw, rows=sampled, size=size, styles=styles, lines=lines)
                 series = [handles[runs[0].series()] for runs in grouped(sampled, Row.series)]
                 panels.append(Panel((title, "latency-distribution"), title, plot, series, columns))
         ends = "" if shown == places else ", at the first and the last point"
@@ -60,9 +60,11 @@ def distribution_images(rows: Sequence[Row]) -> dict[str, bytes]:
         return grid_files("distribution", panels, single, summary, list(percentile_notes(single)))
 
 
-def _draw(axes: Axes, rows: Sequence[Row], size: str, looks: Mapping[Series, Look], styles: Mapping[Any, str]) -> None:
+def _draw(
+    axes: Axes, rows: Sequence[Row], size: str, styles: Mapping[Series, SeriesStyle], lines: Mapping[Any, str]
+) -> None:
     for runs in grouped(rows, lambda row: (row.series(), row.place(size))):
         first, place = runs[0], runs[0].place(size)
         counts = sum((row.latency_counts for row in runs), Counter[float]())
         gid = f"{first.system}-{first.operation}-{value_text(place)}"
-        draw_distribution(axes, counts, looks[first.series()].color, styles.get(place, "solid"), gid)
+        draw_distribution(axes, counts, styles[first.series()].color, lines.get(place, "solid"), gid)

@@ -17,7 +17,7 @@ from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
 try:
-    from matplotlib import style as styles
+    from matplotlib import style as style_sheets
     from matplotlib.figure import Figure
     from matplotlib.lines import Line2D
     from matplotlib.ticker import LogLocator, MaxNLocator, NullLocator
@@ -33,6 +33,7 @@ from .captions import (
     bottleneck_notes,
     caveats_of,
     condition_notes,
+    has_fakes,
     latency_notes,
     load_text,
     metric_notes,
@@ -42,10 +43,10 @@ from .captions import (
     throughput_notes,
     warning_of,
 )
-from .looks import Look, looks_of
 from .panel import Columns, Panel, lay_out, panel_files, style_handles
 from .paper import paper_notes
 from .report import Row, Series, grouped, metric_names, places_of, size_of, values_of
+from .series_styles import SeriesStyle, series_styles
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -103,7 +104,7 @@ def figure_problem() -> str:
 
 def own_style() -> AbstractContextManager[None]:
     """Apply STYLE to matplotlib's defaults, not to the user's settings. An artist reads them when it is created."""
-    return styles.context(STYLE, after_reset=True)
+    return style_sheets.context(STYLE, after_reset=True)
 
 
 def images_of(rows: Sequence[Row]) -> dict[str, bytes]:
@@ -204,14 +205,14 @@ def add_panel(axes: Axes, panel: Panel) -> None:
 
 def series_handles(rows: Sequence[Row], *, has_markers: bool = True) -> dict[Series, Line2D]:
     """The legend's entry of each series. One that spans the axis is a line without markers."""
-    size, looks, names = size_of(rows), looks_of(rows), series_names(rows)
+    size, styles, names = size_of(rows), series_styles(rows), series_names(rows)
     has_axis = _has_axis(rows)
     handles = {}
     for runs in grouped(rows, Row.series):
         series, is_line = runs[0].series(), has_axis and runs[0].place(size) is None
-        marker = looks[series].marker if has_markers and not is_line else ""
+        marker = styles[series].marker if has_markers and not is_line else ""
         handles[series] = Line2D(
-            [], [], color=looks[series].color, marker=marker, label=with_caveats(names[series], runs)
+            [], [], color=styles[series].color, marker=marker, label=with_caveats(names[series], runs, rows)
         )
     return handles
 
@@ -233,12 +234,12 @@ def _kinds(rows: Sequence[Row]) -> dict[str, tuple[str, Columns]]:
 
 def _panels(rows: Sequence[Row]) -> list[dict[str, Panel]]:
     """For each operation, or for all of them if there is one point: the panels that have data, by their kind."""
-    size, looks, handles, has_axis = size_of(rows), looks_of(rows), series_handles(rows), _has_axis(rows)
+    size, styles, handles, has_axis = size_of(rows), series_styles(rows), series_handles(rows), _has_axis(rows)
     categories = [] if has_axis else list(dict.fromkeys(row.operation for row in rows))
     words = _words(places_of(rows, size))
 
     def plot(axes: Axes, own: Sequence[Row], label: str, columns: Columns) -> None:
-        draw(axes, own, columns, looks, categories, size, words)
+        draw(axes, own, columns, styles, categories, size, words)
         axes.set_ylabel(label)
         if has_axis:
             _label_sizes(axes, rows, size)
@@ -319,13 +320,15 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         axes.set_xticks(values)
 
 
-def with_caveats(name: str, rows: Sequence[Row]) -> str:
-    """The legend's text for the runs of a series."""
-    return f"{name} ({caveats})" if (caveats := caveats_of(rows)) else name
+def with_caveats(name: str, rows: Sequence[Row], among: Sequence[Row]) -> str:
+    """The legend's text for the runs of a series. It omits a caveat of all series, unless they are fakes."""
+    caveats = caveats_of(rows)
+    is_common = len({row.caveat for row in among}) == 1
+    return f"{name} ({caveats})" if caveats and (has_fakes(rows) or not is_common) else name
 
 
 def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) -> None:
-    """Add the legend of the systems. If a run has a caveat, a title above the legend states it."""
+    """Add the legend of the systems. If a run has a caveat, a title above the legend states it, in red for fakes."""
     longest = max(len(str(handle.get_label())) for handle in handles)
     legend = figure.legend(
         handles=handles,
@@ -333,9 +336,9 @@ def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) 
         ncols=min(max(int(figure.get_figwidth() * _LEGEND_COLUMNS_PER_INCH / longest), 1), 3),
         frameon=False,
         title=warning_of(rows) or None,
-        title_fontproperties={"size": 14, "weight": "bold"},
     )
-    legend.get_title().set_color("#B00020")
+    if has_fakes(rows):
+        legend.get_title().set(color="#B00020", fontsize=14, fontweight="bold")
     inches = legend.get_window_extent().height / figure.dpi
     figure.set_figheight(figure.get_figheight() + max(inches - _LEGEND_INCHES, 0))
 
@@ -357,7 +360,7 @@ def draw(
     axes: Axes,
     rows: Sequence[Row],
     columns: Columns,
-    looks: Mapping[Series, Look],
+    styles: Mapping[Series, SeriesStyle],
     operations: Sequence[str],
     size: str,
     words: Sequence[Any] = (),
@@ -368,16 +371,16 @@ def draw(
         axes: where to.
         rows: of the table.
         columns: those to draw.
-        looks: of each series.
+        styles: of each series.
         operations: the categories of the horizontal axis; none if it shows the sizes.
         size: the column on the horizontal axis.
         words: the values of that column, if they are categories.
     """
     drawn: list[float] = []
     by_series = {runs[0].series(): runs for runs in grouped(rows, Row.series)}
-    for number, (series, look) in enumerate(looks.items()):
+    for number, (series, look) in enumerate(styles.items()):
         own = by_series.get(series, [])
-        shift = (number - (len(looks) - 1) / 2) * 0.6 / len(looks)
+        shift = (number - (len(styles) - 1) / 2) * 0.6 / len(styles)
         for column, (style, fill, _name) in columns.items():
             points = {
                 operations.index(runs[0].operation) + shift if operations else _position(runs[0], size, words): values

@@ -55,7 +55,7 @@ def property_problem(name: str, place: str = "axis") -> str:
     elif any(fnmatchcase(name, pattern) for pattern in _NEEDED):
         found, advice = "which the deployment needs to work", "choose another one"
     elif any(fnmatchcase(name, pattern) for pattern in _OF_NDB_CONFIG):
-        found, advice = "which is read from ndb-config.properties", "compare its values as builds (docs/comparison.md)"
+        found, advice = "which is read from ndb-config.properties", "compare its values as builds (docs/variants.md)"
     else:
         return ""
     return f"{place} has {name}, {found}, expected a tunable property of hdfs-site.xml or core-site.xml: {advice}"

@@ -35,7 +35,7 @@ from .stored_report import (
     stored_panels,
 )
 from .tables import table_of
-from .workload import workload_runs, workload_tables
+from .workload import WorkloadRun, workload_runs, workload_tables
 from .workload_figure import workload_images
 
 
@@ -110,14 +110,15 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     rows = renamed(rows, names)
     discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
     ratios = ratio_tables(rows, discarded, [*_left_out_notes(manifest), *_missing_notes(manifest)])
-    figures = _figures(rows)
+    workloads = workload_runs(rows)
+    figures = {**files_of(rows), **distribution_images(rows), **workload_images(workloads, rows)}
     previous = stored_manifest(path)
     # Without matplotlib, nothing can replace the existing panels
     panels = previous.get("panels", []) if figure_problem() else [name for name in figures if name.endswith(".pdf")]
     contents = {
         TABLE: table_of(rows).encode(),
         **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
-        **_further_tables(rows),
+        **_further_tables(workloads, rows),
         **figures,
     }
     own = stored_files(path) if previous else []
@@ -173,13 +174,8 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     )
 
 
-def _figures(rows: Sequence[Row]) -> dict[str, bytes]:
-    """The figures with their captions and panels, by path."""
-    return {**files_of(rows), **distribution_images(rows), **workload_images(workload_runs(rows), rows)}
-
-
-def _further_tables(rows: Sequence[Row]) -> dict[str, bytes]:
-    tables = {f"{name}.csv": table for name, table in workload_tables(rows).items()}
+def _further_tables(workloads: Sequence[WorkloadRun], rows: Sequence[Row]) -> dict[str, bytes]:
+    tables = {f"{name}.csv": table for name, table in workload_tables(workloads, rows).items()}
     return {
         name: table.encode()
         for name, table in (tables | {DISTRIBUTION_TABLE: distribution_table(rows)}).items()

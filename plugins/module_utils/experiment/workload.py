@@ -106,15 +106,15 @@ def _cumulative(usd_per_hour: float | None, counts: Sequence[float | None]) -> l
     return [round(total * usd_per_hour / 3600, 8) for total in totals]
 
 
-def workload_tables(rows: Sequence[Row]) -> dict[str, str]:
-    """The CSV files `latency` and `timeline`; none if no row is of the Spotify workload."""
+def workload_tables(runs: Sequence[WorkloadRun], rows: Sequence[Row]) -> dict[str, str]:
+    """The CSV files `latency` and `timeline` of the Spotify workload's runs among the rows; none without such a run."""
     factors = [own for row, own in zip(rows, factors_of(rows), strict=True) if row.operation == "random_workload"]
     latency: list[list[object]] = [
         [*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, *_SERIES_COLUMNS, *FACTORS]
     ]
     *columns, last = (field.name for field in fields(Second))
     timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, *_SERIES_COLUMNS, *FACTORS]]
-    for run, own_factors in zip(workload_runs(rows), factors, strict=True):
+    for run, own_factors in zip(runs, factors, strict=True):
         labels = [getattr(run.row, column) for column in _RUN_COLUMNS]
         build = [getattr(run.row, column) for column in _BUILD_COLUMNS]
         series = [*map(run.row.value, _SERIES_COLUMNS), *own_factors]

@@ -20,9 +20,9 @@ with suppress(ImportError):  # `render` builds no figure then
 from .axis import label_of, value_text
 from .captions import latency_notes, missing_notes, series_names, throughput_notes, workload_name
 from .figure import HAS_MATPLOTLIB, OFFERED, draw_distribution, grid_files, own_style, with_caveats
-from .looks import lightened, looks_of
 from .panel import Columns, Panel
 from .report import Row
+from .series_styles import lightened, series_styles
 from .workload import WorkloadRun
 
 if TYPE_CHECKING:
@@ -105,14 +105,14 @@ def _series_of(runs: Sequence[WorkloadRun], among: Sequence[Row]) -> list[_Serie
     for run in runs:
         row = run.row
         points.setdefault(row.series(), {}).setdefault((row.clients, row.namenodes, row.axis_value), []).append(run)
-    names, looks = series_names(among), looks_of(among)
+    names, styles = series_names(among), series_styles(among)
     several_clients = len({run.row.clients for run in runs}) > 1
     return [
         _Series(
-            with_caveats(names[series], [run.row for run in own])
+            with_caveats(names[series], [run.row for run in own], among)
             + (f", clients: {clients}" if several_clients else "")
             + ("" if value is None else f", {label_of(own[0].row.axis)}: {value_text(value)}"),
-            lightened(looks[series].color, _LIGHTEST * (len(by_point) - number) / max(len(by_point) - 1, 1)),
+            lightened(styles[series].color, _LIGHTEST * (len(by_point) - number) / max(len(by_point) - 1, 1)),
             own,
         )
         for series, by_point in points.items()

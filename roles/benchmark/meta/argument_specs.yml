@@ -244,7 +244,7 @@ argument_specs:
         default: ''
         description:
           - A few words on why the results are not representative, such as V(shared hardware). The manifest records them, and
-            figures show them in the title and the legend.
+            figures show them in the title. With the word V(emulated) or V(fake), the title is a red warning.
       benchmark_labels:
         type: dict
         default: {}

@@ -58,8 +58,10 @@ ndb_mgmd_fragment_log_file_size: 4M
 # With a user's own build of λFS the lab has a basic test only if one is given
 file_system_basic_test: "{{ 'auto' if (__lab_state ~ '/hadoop/BasicTest.jar') is exists else 'never' }}"
 
-# Figures must not pass for measurements of λFS or HopsFS
-benchmark_caveat: emulated lab
+# Figures must not pass for measurements of a cluster. Only real file systems run a user's build of the benchmark utility
+benchmark_caveat: "{{ 'all VMs on one machine' if __lab_has_real_nodes and __lab_has_real_utility else 'emulated lab' }}"
+__lab_has_real_nodes: "{{ (__lab_state ~ '/images/pause.tar') is file }}"
+__lab_has_real_utility: "{{ (__lab_state ~ '/hadoop/.benchmark.tar.gz.source') is file }}"
 
 # Memory: no included experiment would fit into NDB, but the fake utility creates only a few of its files
 experiment_check_memory: false

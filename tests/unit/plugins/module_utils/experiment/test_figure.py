@@ -19,10 +19,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.distri
     distribution_images,
     distribution_table,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.looks import looks_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.ratios import P99
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.series_styles import series_styles
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.tables import table_of
 
 from tests.repository import ROOT
@@ -115,15 +115,15 @@ def test_a_system_has_its_color_beside_any_number_of_builds():
     hopsfs = runs(1, system="hopsfs")
     colors = []
     for count in (0, 1, 3, 20):
-        looks = looks_of([*(row for build in range(count) for row in runs(1, build=str(build))), *hopsfs])
-        assert len({look.color for look in looks.values()}) == count + 1
-        colors.append(looks[hopsfs[0].series()])
+        styles = series_styles([*(row for build in range(count) for row in runs(1, build=str(build))), *hopsfs])
+        assert len({look.color for look in styles.values()}) == count + 1
+        colors.append(styles[hopsfs[0].series()])
     assert len(set(colors)) == 1
 
 
 def test_the_baseline_has_the_color_of_its_system_also_if_its_first_run_failed():
     variant, baseline = runs(1, build="b", is_baseline=False) + runs(1, is_baseline=True)
-    assert looks_of([variant, baseline])[baseline.series()] == looks_of([baseline])[baseline.series()]
+    assert series_styles([variant, baseline])[baseline.series()] == series_styles([baseline])[baseline.series()]
 
 
 def test_the_caption_states_the_load(tmp_path):

@@ -6,6 +6,7 @@ import csv
 import io
 import json
 import shlex
+from dataclasses import replace
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -302,3 +303,16 @@ def test_a_caveat_is_in_the_title_and_in_the_legend(tmp_path: Path) -> None:
     assert [text.get_text() for text in legend.texts] == [
         f"{name}, unknown build (emulated lab)" for name in ("λFS", "HopsFS")
     ]
+    assert legend.get_title().get_color() == "#B00020"
+
+
+def test_a_caveat_of_real_systems_is_not_red_and_marks_only_the_series_that_differ(tmp_path: Path) -> None:
+    directory = measured(tmp_path / "one", ONE_RUN)
+    change_manifests(directory, caveat="shared hardware")
+    first, second = report_of([directory])[0]
+    (legend,) = experiment_figure.figure_of([first, second]).legends
+    assert legend.get_title().get_text() == "Caveat: shared hardware"
+    assert legend.get_title().get_color() == "black"
+    assert ["shared" in text.get_text() for text in legend.texts] == [False, False]
+    (legend,) = experiment_figure.figure_of([first, replace(second, caveat="")]).legends
+    assert ["shared" in text.get_text() for text in legend.texts] == [True, False]

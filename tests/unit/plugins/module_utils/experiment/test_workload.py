@@ -93,7 +93,7 @@ def test_tables_and_figures_have_both_systems(tmp_path: Path) -> None:
     runs = read(workload(tmp_path / "one"))
     tables = {
         name: list(csv.DictReader(io.StringIO(text)))
-        for name, text in workload_tables([run.row for run in runs]).items()
+        for name, text in workload_tables(runs, [run.row for run in runs]).items()
     }
     assert [tables["latency"][-1][key] for key in ("system", "latency_ms", "count")] == ["hopsfs", "12", "4"]
     assert [row["second"] for row in tables["timeline"]] == ["1", "2", "1", "2"]

@@ -20,15 +20,15 @@ _GOLDEN_RATIO = (5**0.5 - 1) / 2
 
 
 @dataclass(frozen=True)
-class Look:
+class SeriesStyle:
     """How a series is drawn."""
 
     color: str
     marker: str
 
 
-def looks_of(rows: Sequence[Row]) -> dict[Series, Look]:
-    """The look of each series. A system's baseline variant, or else its first series, has that of the system."""
+def series_styles(rows: Sequence[Row]) -> dict[Series, SeriesStyle]:
+    """The style of each series. A system's baseline variant, or else its first series, has that of the system."""
     firsts = [runs[0] for runs in grouped(rows, Row.series)]
     unused = {system: number for number, system in enumerate(PLATFORMS)}
     further = count(len(PLATFORMS))
@@ -36,17 +36,17 @@ def looks_of(rows: Sequence[Row]) -> dict[Series, Look]:
         row.series(): unused.pop(row.system) if row.system in unused else next(further)
         for row in sorted(firsts, key=lambda row: row.is_baseline is False)
     }
-    return {row.series(): _look(numbers[row.series()]) for row in firsts}
+    return {row.series(): _style(numbers[row.series()]) for row in firsts}
 
 
-def _look(number: int) -> Look:
+def _style(number: int) -> SeriesStyle:
     if number < len(_COLORS):
         color = _COLORS[number]
     else:
         color = (
             "#" + bytes(round(255 * part) for part in colorsys.hsv_to_rgb(number * _GOLDEN_RATIO % 1, 0.7, 0.6)).hex()
         )
-    return Look(color, _MARKERS[number % len(_MARKERS)])
+    return SeriesStyle(color, _MARKERS[number % len(_MARKERS)])
 
 
 def lightened(color: str, share: float) -> str:
