@@ -23,7 +23,7 @@ from rich.text import Text
 
 ROOT = Path(__file__).resolve().parent.parent
 PICTURES = ROOT / "docs" / "pictures"
-REAL_RESULTS = ROOT / "docs" / "examples" / "limit"
+REAL_RESULTS = ROOT / "docs" / "examples" / "cache"
 EXPERIMENT = Path(__file__).with_suffix(".yml")
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 # Otherwise it contacts its vendor's servers
@@ -108,7 +108,7 @@ def main() -> None:
     """Generate all pictures."""
     browser()
     PICTURES.mkdir(exist_ok=True)
-    redraw(REAL_RESULTS, PICTURES / "limit.png")
+    redraw(REAL_RESULTS, PICTURES / "cache.png")
     demo = run(["make", "--no-print-directory", "demo"], os.environ | {"ANSIBLE_FORCE_COLOR": "true"})
     (PICTURES / "demo.svg").write_text(terminal(demo, "make demo"), encoding="utf-8")
 
