@@ -6,10 +6,9 @@ import os
 import shutil
 import subprocess
 import sys
-import threading
 from collections.abc import Callable
 from pathlib import Path
-from time import monotonic
+from time import monotonic, sleep
 
 from lab import preconditions, process, server
 from lab.client import server_state
@@ -170,9 +169,8 @@ def _start_server(lab: LabSettings, image_name: str, kubernetes: Path, lock: int
 def _await_ready(lab: LabSettings, is_running: Callable[[], bool]) -> bool:
     """Wait until the lab's server responds; False if it exited or timed out."""
     deadline = monotonic() + READY_SECONDS
-    never = threading.Event()
     while monotonic() < deadline and is_running():
         if server_state(lab) is not None:
             return True
-        never.wait(_POLL_SECONDS)
+        sleep(_POLL_SECONDS)
     return False

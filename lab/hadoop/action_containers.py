@@ -10,13 +10,12 @@ import hashlib
 import json
 import re
 import shutil
-import threading
 import urllib.error
 import urllib.request
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from time import monotonic, time
+from time import monotonic, sleep, time
 from typing import Any
 
 from lab.errors import LabError
@@ -212,7 +211,7 @@ def _initialise(name: str, address: str, invocation: Invocation) -> None:
         except OSError as error:
             runs = _runs(name)
             if monotonic() < deadline and runs:
-                threading.Event().wait(_PAUSE_SECONDS)
+                sleep(_PAUSE_SECONDS)
                 continue
             found = f"gave no answer at {address}:{PORT} within {seconds:g} s ({error})" if runs else "ended"
             raise ActionFailed(

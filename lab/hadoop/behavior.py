@@ -9,10 +9,10 @@ import base64
 import io
 import os
 import re
-import threading
 import zipfile
 from functools import cache
 from pathlib import Path
+from time import sleep
 
 from lab.hadoop import java
 
@@ -30,12 +30,12 @@ def class_file(name: str, delay_ms: int = 0, throws: str = "") -> dict[str, byte
 
 def run_client() -> None:
     """Take as long as the client class that comes first on the class path."""
-    threading.Event().wait(client_delay(os.environ.get("CLASSPATH", "")))
+    sleep(client_delay(os.environ.get("CLASSPATH", "")))
 
 
 def run_namenode(code: Path, main_class: str) -> None:
     """Take as long as the main class of an action."""
-    threading.Event().wait(namenode_delay(code, main_class))
+    sleep(namenode_delay(code, main_class))
 
 
 @cache

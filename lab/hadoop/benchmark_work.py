@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 import sys
-import threading
 import time
 import uuid
 from collections.abc import Callable, Sequence
@@ -135,7 +134,7 @@ def _paced(file_system: FileSystem, job: Job) -> list[Result]:
             info("limiter.DistributionRateLimiter", load)
         parts.append(_run_concurrently(file_system, threads, end))
         first += count
-        threading.Event().wait(min(1 - parts[-1].seconds, end - time.monotonic()))
+        time.sleep(max(0, min(1 - parts[-1].seconds, end - time.monotonic())))
     elapsed_ms = round((time.monotonic() - started) * 1000)
     if is_lambda(job.site) and elapsed_ms > 2 * job.duration_ms:
         # λFS's branch still reports a throughput then, but no latencies

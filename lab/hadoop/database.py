@@ -6,6 +6,7 @@ import ssl
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from time import sleep
 from typing import TypeVar
 
 import pymysql
@@ -47,7 +48,7 @@ class Database:
                     raise self._failure(error) from error
             except OSError as error:
                 raise self._failure(error) from error
-            threading.Event().wait(pause)
+            sleep(pause)
             pause *= 2
         raise AssertionError("the last attempt returns or raises")
 

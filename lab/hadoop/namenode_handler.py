@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from pathlib import Path
+from time import sleep
 from typing import Any
 from zlib import crc32
 
@@ -112,7 +113,8 @@ class Pods:
         return action_pods.start(self._cluster, endpoint, invoker, action, number, _image_of(invocation.kind))
 
     def _watch(self) -> None:
-        while not threading.Event().wait(_POLL_SECONDS):
+        while True:
+            sleep(_POLL_SECONDS)
             self._stop_deleted()
 
     def _stop_deleted(self) -> None:
@@ -187,7 +189,7 @@ def _start_runtime(invocation: Invocation, cluster: Path, pod: Path) -> None:
     options = action_pods.read_java_options(pod)
     if failure := behavior.start_failure(invocation.code, invocation.main, options):
         node_logs.append(cluster, pod.name, failure)
-        threading.Event().wait(_JVM_START_SECONDS)
+        sleep(_JVM_START_SECONDS)
         _delete_pod(cluster, pod)
         raise ActionFailed("The action did not initialize and exited unexpectedly.")
 

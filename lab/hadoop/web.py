@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 import ssl
-import threading
 import urllib.error
 import urllib.request
 from collections.abc import Mapping
+from time import sleep
 from typing import Any
 
 from lab.hadoop.configuration import Configuration
@@ -58,7 +58,7 @@ class Web:
             except OSError as error:
                 if not left:
                     raise HadoopError(CONNECT, f"POST {url}: {error}; expected OpenWhisk to answer there") from error
-            threading.Event().wait(pause)
+            sleep(pause)
             pause *= 2
         raise AssertionError("the last attempt returns or raises")
 

@@ -5,10 +5,9 @@ from __future__ import annotations
 import ipaddress
 import re
 import socket
-import threading
 from collections.abc import Mapping
 from pathlib import Path
-from time import monotonic
+from time import monotonic, sleep
 
 from lab.errors import LabError
 from lab.files import exclusive
@@ -119,7 +118,7 @@ class Containers:
             try:
                 socket.create_connection((address, KUBELET_PORT), 1).close()
             except OSError:
-                threading.Event().wait(POLL_SECONDS)
+                sleep(POLL_SECONDS)
             else:
                 return
         raise LabError(f"the kubelet of {name} did not start; its last lines:\n{podman.last_lines(container, 10)}")

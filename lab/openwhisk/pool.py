@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
-from time import monotonic
+from time import monotonic, sleep
 
 from lab.openwhisk.handlers import Invocation
 from lab.openwhisk.release import Invoker
@@ -72,7 +72,7 @@ class Pools:
             is_accepted = found.active <= ACCEPTED_REQUESTS
         try:
             if not is_accepted:
-                threading.Event().wait(invocation.timeout_ms / 1000)
+                sleep(invocation.timeout_ms / 1000)
                 self._destroy(found)
                 raise TimeoutError(f"The action exceeded its time limits of {invocation.timeout_ms} milliseconds.")
             yield found.directory

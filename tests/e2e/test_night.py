@@ -11,10 +11,10 @@ import re
 import shutil
 import sys
 import tempfile
-import threading
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
+from time import sleep
 
 import psutil
 import pytest
@@ -104,7 +104,7 @@ def sleep_and_wake_elsewhere(site, mark, address_file):
     with unreachable(site, HOPSFS_DRIVER):
         try:
             address_file.write_text(NEW_ADDRESS, encoding="ascii")
-            threading.Event().wait(SLEEP_SECONDS)
+            sleep(SLEEP_SECONDS)
         finally:
             for process in suspended.values():
                 with suppress(psutil.NoSuchProcess):

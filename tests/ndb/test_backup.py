@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
+from time import sleep
 from typing import Any
 
 import pytest
@@ -173,7 +174,7 @@ def written(source: NdbCluster) -> tuple[Backup, set[int]]:
     writer = Writer(source)
     writer.start()
     while len(writer.acknowledged) < 300:
-        threading.Event().wait(0.1)
+        sleep(0.1)
     before = set(writer.acknowledged)
     backup = Backup(source, 1797711166)
     writer.stop()

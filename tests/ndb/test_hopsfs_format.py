@@ -28,7 +28,7 @@ USER, PASSWORD = "formatter", "correct-horse-battery"
 MARK = f"SELECT owner FROM {DATABASE}.lambdafs_schema_lock WHERE id = 2"  # noqa: S608
 # Empties tables, waits as long as there is a file `hold`, and stores an id, as Hadoop does; `output` is what it prints
 HDFS = """#!{python}
-import os, sys, threading, uuid
+import os, sys, time, uuid
 from pathlib import Path
 import pymysql
 
@@ -41,7 +41,7 @@ with pymysql.connect(unix_socket={socket!r}, user="root", database={database!r},
     cursor.execute("DELETE FROM hdfs_variables")
     (directory / "begun").touch()
     while (directory / "hold").exists():
-        threading.Event().wait(0.05)
+        time.sleep(0.05)
     print((directory / "output").read_text() if (directory / "output").exists() else "INFO formatted for {password}")
     cursor.execute("INSERT INTO hdfs_variables VALUES (4, %s)", [b"\\x16\\x28CID-" + str(uuid.uuid4()).encode()])
 """

@@ -47,8 +47,11 @@ FORBIDDEN = {
     "unfinished": r"\b(?:TODO|FIXME|XXX)\b",
     "error passed over": r"ignore_errors:|\|\| true\b",
     "filter that deep-copies all variables with its input": r"ansible\.utils\.(?:keep|remove|replace)_keys",
-    "sleep": r"\btime\.sleep\(|ansible\.builtin\.pause\b",
+    "pause of a play": r"ansible\.builtin\.pause\b",
+    "sleep in disguise": r"Event\(\)\.wait\([^)]",
 }
+# The lab's fakes take time as the real programs do, and in these tests the time that passes is the subject
+MAY_SLEEP_ONCE = ("lab/", "tests/e2e/test_night.py", "tests/unit/plugins/module_utils/test_detached_job.py")
 PICTURES = Path("docs/pictures")
 MOST_BYTES_OF_A_PICTURE = 200_000
 LOCKS = [Path(f"requirements{part}.txt") for part in ("", "-dev", "-figures")]
@@ -121,6 +124,23 @@ def load(path: str) -> Any:
 @pytest.mark.parametrize("pattern", FORBIDDEN.values(), ids=FORBIDDEN)
 def test_nothing_forbidden_is_written_anywhere(pattern: str) -> None:
     assert findings(pattern, [path for path in project_files() if path not in {THIS, *LICENCE_AND_LOCKS}]) == []
+
+
+def sleeps(tree: ast.AST) -> set[int]:
+    """Return the lines that call `sleep`."""
+    calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call))
+    return {call.lineno for call in calls if ast.unparse(call.func) in {"sleep", "time.sleep"}}
+
+
+def test_python_sleeps_only_in_a_loop() -> None:
+    """Wait for a condition, not for a guessed time."""
+    files = [path for path in project_files() if path.suffix == ".py" and not str(path).startswith(MAY_SLEEP_ONCE)]
+    found = []
+    for path in (path for path in files if "sleep(" in text_of(path)):
+        tree = ast.parse(text_of(path))
+        loops = (node for node in ast.walk(tree) if isinstance(node, (ast.For, ast.While)))
+        found += [f"{path}:{line}" for line in sleeps(tree).difference(*map(sleeps, loops))]
+    assert found == []
 
 
 def test_the_locks_name_no_host() -> None:

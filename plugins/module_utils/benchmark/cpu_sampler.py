@@ -12,11 +12,11 @@ from ..vms import transient_unit
 _UNIT = "lambdafs-benchmark-cpu"
 _FILE = Path(f"/run/{_UNIT}.log")
 PROGRAM = """
-import sys, threading, time
+import sys, time
 for _sample in range(10 * int(sys.argv[1])):
     with open("/proc/stat") as counters:
         print(time.time(), *counters.readline().split()[1:9], flush=True)
-    threading.Event().wait(0.1)
+    time.sleep(0.1)
 """
 # A line has the time, and the ticks of user, nice, system, idle, iowait, irq, softirq and steal
 _FIELDS = 9

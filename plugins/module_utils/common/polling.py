@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable
 from typing import TypeVar
@@ -24,7 +23,7 @@ def poll(read: Callable[[], T], done: Callable[[T], bool], timeout: float, inter
         left = deadline - time.monotonic()
         if done(found) or left <= 0:
             return found
-        threading.Event().wait(min(pause, left))
+        time.sleep(min(pause, left))
         pause = min(pause * 1.5, interval)
 
 

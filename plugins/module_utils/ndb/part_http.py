@@ -7,9 +7,9 @@ from __future__ import annotations
 import http.client
 import re
 import shutil
-import threading
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from time import sleep
 from urllib.error import HTTPError
 
 from ansible.module_utils.urls import open_url
@@ -77,7 +77,7 @@ def _retry(transfer: Callable[[], None], action: str) -> None:
             found = str(error)
         else:
             return
-        threading.Event().wait(pause)
+        sleep(pause)
     raise PartError(
         f"could not {action} in {len(_PAUSES) + 1} attempts: {found}; expected the data node to reach S3: check its"
         " route and disk, then run again"

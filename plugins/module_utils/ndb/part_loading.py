@@ -7,11 +7,11 @@ from __future__ import annotations
 import re
 import shutil
 import subprocess
-import threading
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from time import sleep
 from typing import Any
 
 from ..common.checksums import BLOCK_BYTES
@@ -131,7 +131,7 @@ class StagedParts:
             path = self._directory / "ndb" / str(node_id) / f"BACKUP-{self._id}"
             own = [*command, f"--nodeid={node_id}", f"--backupid={self._id}", f"--backup-path={path}"]
             for parallelism, pause in _ATTEMPTS:
-                threading.Event().wait(pause)
+                sleep(pause)
                 code, lines = _run([*own, f"--parallelism={parallelism}"], f"part {node_id}", progress)
                 if code == 0 or not any(_TRANSIENT.search(line) for line in lines):
                     break

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import re
 import ssl
-import threading
 import time
 import traceback
 from collections.abc import Callable, Mapping, Sequence
@@ -256,7 +255,7 @@ def retry(call: Callable[[], T], patience: float) -> T:
         except SqlError as error:
             if not error.temporary or time.monotonic() + pause > deadline:
                 raise
-        threading.Event().wait(pause)
+        time.sleep(pause)
         pause = min(pause * 2, LONGEST_PAUSE)
 
 

@@ -10,6 +10,7 @@ import threading
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from dataclasses import dataclass, replace
+from time import sleep
 from typing import Any, TypeVar
 
 from .client import Client, Pieces, Refused, Retryable, WhiskError, api_path
@@ -185,7 +186,7 @@ class Deployments:
             except Retryable:
                 if attempt == _ATTEMPTS - 1:
                     raise
-                threading.Event().wait(pause * random.uniform(0.5, 1.5))  # noqa: S311
+                sleep(pause * random.uniform(0.5, 1.5))  # noqa: S311
                 pause *= 2
                 change = self._replan(change, wanted, verifying)
             else:

@@ -225,7 +225,7 @@ def acquire(
             return holder
         if waited >= limit:
             raise TimeoutError(f"after {limit:g} s the lock of {describe(holder)} was neither renewed nor released")
-        threading.Event().wait(interval)
+        time.sleep(interval)
 
 
 def exit_waiter(pid: int) -> Callable[[float | None], bool]:
@@ -246,7 +246,7 @@ def exit_waiter(pid: int) -> Callable[[float | None], bool]:
         while not has_ended():
             if time.monotonic() >= end:
                 return False
-            threading.Event().wait(_EXIT_INTERVAL)
+            time.sleep(_EXIT_INTERVAL)
         return True
 
     return wait

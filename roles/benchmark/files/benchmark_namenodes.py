@@ -19,7 +19,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from time import monotonic
+from time import monotonic, sleep
 from typing import Any
 
 _SAMPLE_SECONDS = 1.0
@@ -235,7 +235,7 @@ class NameNodeKiller:
         with suppress(RuntimeError):  # it was never started
             self._thread.join()
         while self._confirm():
-            threading.Event().wait(_POLL_SECONDS)
+            sleep(_POLL_SECONDS)
         attempts = [
             {
                 "second": round(kill.time - self._start, 1),

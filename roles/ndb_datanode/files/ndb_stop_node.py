@@ -20,8 +20,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from threading import Event
-from time import monotonic, time
+from time import monotonic, sleep, time
 
 from ndb_connections import LEAVING_SECONDS, Connections
 from ndb_management import Address, Management, ManagementError, Node, best, look_at_all, parse_connectstring
@@ -50,7 +49,7 @@ class Process:
         while self._directory.exists():
             if monotonic() - begin >= seconds:
                 return False
-            Event().wait(_BETWEEN_LOOKS)
+            sleep(_BETWEEN_LOOKS)
         return True
 
     def terminate(self) -> None:

@@ -12,8 +12,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Callable, Mapping
-from threading import Event
-from time import monotonic
+from time import monotonic, sleep
 
 from ndb_management import Address, Management, ManagementError, parse_connectstring
 
@@ -51,7 +50,7 @@ def wait(poll: Callable[[], Mapping[int, str] | None], grace_seconds: float, sec
     begin = changed = monotonic()
     before = poll()
     while before != {}:
-        Event().wait(_BETWEEN_LOOKS)
+        sleep(_BETWEEN_LOOKS)
         now, found = monotonic(), poll()
         if found != before or (found and _STOPPING in found.values()):
             changed = now

@@ -7,12 +7,11 @@ import os
 import socket
 import subprocess
 import sys
-import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from time import monotonic
+from time import monotonic, sleep
 from typing import Any
 
 import boto3
@@ -36,12 +35,11 @@ OBSERVING = Config(user_agent_extra=OBSERVER)
 def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0, interval: float = 0.1) -> Any:
     """Poll until the condition returns a true value, and return it."""
     deadline = monotonic() + seconds
-    pause = threading.Event()
     while True:
         if result := condition():
             return result
         assert monotonic() < deadline, f"{what} did not come within {seconds} s"
-        pause.wait(interval)
+        sleep(interval)
 
 
 def traces(name: str) -> dict[str, list[Any]]:

@@ -9,11 +9,11 @@ import signal
 import socket
 import subprocess
 import sys
-import threading
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from time import sleep
 from typing import Any
 
 import boto3
@@ -185,7 +185,7 @@ class Site:
             for line in running.stdout:
                 begun += task.starts_in(line) if task else line.startswith("TASK [")
                 if begun == number:
-                    threading.Event().wait(delay)
+                    sleep(delay)
                     kill_tree(running.pid)
                     return True
         return False

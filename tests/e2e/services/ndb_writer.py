@@ -16,7 +16,7 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 from threading import Event
-from time import monotonic
+from time import monotonic, sleep
 from typing import TYPE_CHECKING, Any
 
 import pymysql
@@ -69,7 +69,7 @@ def query(arguments: argparse.Namespace, statement: str, *values: object) -> lis
         except (pymysql.MySQLError, OSError):
             if monotonic() > deadline:
                 raise
-            Event().wait(PAUSE_AFTER_FAILURE)
+            sleep(PAUSE_AFTER_FAILURE)
 
 
 def write(arguments: argparse.Namespace, stop: Event) -> tuple[int, int]:

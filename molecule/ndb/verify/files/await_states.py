@@ -5,7 +5,7 @@ Arguments: the server as HOST:PORT, the node's id, the states in their order. It
 """
 
 import sys
-from threading import Event
+from time import sleep
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import look_at_all, parse_connectstring
 
@@ -24,7 +24,7 @@ def main() -> None:
             for view in look_at_all(parse_connectstring(connectstring), _TIMEOUT)
             for node in view.nodes
         ):
-            Event().wait(_POLL_INTERVAL)
+            sleep(_POLL_INTERVAL)
         print(state, flush=True)
 
 

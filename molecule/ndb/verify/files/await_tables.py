@@ -2,7 +2,7 @@
 """Waits until a database has this many tables; runs on an SQL node. Arguments: socket, database, number."""
 
 import sys
-from threading import Event
+from time import sleep
 
 import pymysql
 
@@ -17,7 +17,7 @@ def main() -> None:
         print("watching", flush=True)
         found = 0
         while found < int(number):
-            Event().wait(_POLL_INTERVAL)
+            sleep(_POLL_INTERVAL)
             cursor.execute("SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = %s", (database,))
             found = cursor.fetchone()[0]
     print(f"{found} tables", flush=True)

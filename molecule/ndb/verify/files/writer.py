@@ -8,7 +8,7 @@ socket and the file of the acknowledged numbers. Failures go to standard error.
 import sys
 from contextlib import closing
 from pathlib import Path
-from threading import Event
+from time import sleep
 from typing import TextIO
 
 import pymysql
@@ -40,7 +40,7 @@ class Writer:
                 self._acknowledged.write(f"{self._next}\n")
                 self._acknowledged.flush()
                 self._next += 1
-                Event().wait(_BETWEEN_ROWS)
+                sleep(_BETWEEN_ROWS)
 
 
 def main() -> None:
@@ -52,7 +52,7 @@ def main() -> None:
                 writer.write()
             except pymysql.MySQLError as error:
                 print(error, file=sys.stderr, flush=True)
-            Event().wait(_BETWEEN_ATTEMPTS)
+            sleep(_BETWEEN_ATTEMPTS)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -163,7 +162,7 @@ class _Run:
                     return
                 if not error.temporary or left <= 0:
                     raise
-                threading.Event().wait(min(1.0, max(left, 0)))
+                time.sleep(min(1.0, max(left, 0)))
             else:
                 return
 

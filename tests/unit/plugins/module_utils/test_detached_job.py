@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import signal
-import threading
+from time import sleep
 
 import psutil
 import pytest
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:This process .* is multi-threade
 
 def endless(progress):
     progress("halfway")
-    threading.Event().wait(60)
+    sleep(60)
 
 
 def started(directory):

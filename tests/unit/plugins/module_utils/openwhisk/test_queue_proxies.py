@@ -6,10 +6,10 @@ import re
 import signal
 import socket
 import subprocess
-import threading
 from contextlib import contextmanager
 from http.client import HTTPConnection
 from pathlib import Path
+from time import sleep
 
 import pytest
 import yaml
@@ -166,7 +166,7 @@ def test_no_waiting_request_runs_after_clients_have_timed_out_in_order(running, 
     settle(running.port, controller, "namenode1", 2)
     for connection in leaving:
         connection.close()
-        threading.Event().wait(0.005)
+        sleep(0.005)
     (last,) = send(running.port, size=size)
     stays_unanswered(last, 0.4)
     controller.is_warm.set()
@@ -219,8 +219,8 @@ def test_no_request_runs_whose_client_left_while_the_node_was_busy(running, cont
     for connection in leaving:
         with paused(running.queue):
             leave([connection])
-            threading.Event().wait(0.012)
-        threading.Event().wait(0.0002)
+            sleep(0.012)
+        sleep(0.0002)
     # Wait for the refusal of requests that were sent while their clients waited
     poll(lambda: counters(running)["queues"]["nginx"]["open"] <= len(controller.invocations), bool, 5, 0.01)
     before = len(controller.invocations)

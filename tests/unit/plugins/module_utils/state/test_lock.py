@@ -166,11 +166,11 @@ _LOSING = """
           - "{{ ansible_playbook_python }}"
           - -c
           - |
-            import boto3, threading
+            import boto3, time
             ssm = boto3.client("ssm", "us-east-1")
             for _ in range(60):
                 ssm.put_parameter(Name="/test/lock", Value='{"id": "other"}', Type="String", Overwrite=True)
-                threading.Event().wait(1)
+                time.sleep(1)
     - ansible.builtin.debug: {msg: WENT ON}
 """
 
