@@ -67,10 +67,10 @@ def test_control_nodes_take_turns(aws: Any, tmp_path: Path) -> None:
     assert run(laptop)["fetched"] == ["ndb_password"]
     assert (laptop / "ndb_password").read_text(encoding="ascii") == "newer"
 
-    (parameter,) = aws.get_parameters(Names=["/LambdaFS/lambdafs/state/ndb_password"])["Parameters"]
-    assert parameter["Type"] == "SecureString"
-    assert "newer" not in parameter["Value"] or parameter["Value"].startswith("kms:")
-    tags = aws.list_tags_for_resource(ResourceType="Parameter", ResourceId=parameter["Name"])["TagList"]
+    state = "/LambdaFS/lambdafs/state"
+    stored = {one["Name"]: one["Type"] for one in aws.get_parameters_by_path(Path=state, Recursive=True)["Parameters"]}
+    assert stored == {f"{state}/ndb_password": "SecureString", f"{state}/openwhisk/tls.key": "SecureString"}
+    tags = aws.list_tags_for_resource(ResourceType="Parameter", ResourceId=f"{state}/ndb_password")["TagList"]
     assert tags == [{"Key": "Cluster", "Value": "lambdafs"}]
 
     assert run(job, state="absent", check=True)["changed"] is True

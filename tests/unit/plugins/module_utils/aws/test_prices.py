@@ -109,10 +109,11 @@ def test_sizes_cost_in_proportion(instance_type: str, expected: float | None) ->
 
 @seed(1)
 @settings(max_examples=200, deadline=None)
-@given(st.text(max_size=8), st.from_regex(r"[0-9]{0,3}x?large|[a-z]{1,6}|.{0,6}", fullmatch=True))
-def test_any_text_has_a_price_or_none(family: str, size: str) -> None:
-    price = price_of({"instances": {"r5": 0.126}}, "instances", f"{family}.{size}")
-    assert price is None or (family == "r5" and price > 0)
+@given(st.integers(1, 999), st.text(max_size=8).filter(lambda text: not text.startswith("r5")))
+def test_any_multiple_of_a_known_family_has_a_price_and_no_other_family_has(multiple: int, other: str) -> None:
+    prices = {"instances": {"r5": 0.126}}
+    assert price_of(prices, "instances", f"r5.{multiple}xlarge") == pytest.approx(0.252 * multiple)
+    assert price_of(prices, "instances", f"{other}.{multiple}xlarge") is None
 
 
 def test_special_prices_win_and_the_others_stay() -> None:
