@@ -76,5 +76,6 @@ def test_everything_of_the_user_is_listed_and_nothing_of_the_deployment(server, 
 @pytest.mark.parametrize("is_enabled", [True, False], ids=["down", "retired"])
 def test_without_an_answer_the_files_give_the_same_names(server, tmp_path, is_enabled):
     found = inspected(server, tmp_path, tmp_path / "missing.sock", is_enabled)
-    assert (bool(found["sql_problem"]), found["lists_ndb"]) == (is_enabled, False)
+    assert bool(found["sql_problem"]) == is_enabled
+    assert found["lists_ndb"] is False
     assert found["foreign"] == [(THEIRS, name, "table") for name in ("my runs", "old", "parts")]

@@ -140,7 +140,8 @@ def test_a_delegated_task_uses_the_variables_of_its_delegate(tmp_path: Path, cal
                 f"{tmp_path}/{host}/python",
             }
             found = {*(tmp_path / host / f"from-{origin}").read_text("utf-8").split()}
-            assert (expected - found, "-4" in found) == (set(), host == "b"), origin
+            assert expected - found == set(), origin
+            assert ("-4" in found) == (host == "b"), origin
     cached = [path.read_text("utf-8") for path in tmp_path.glob("cache/*")]
     assert [text for text in (output, *cached) if "secret-" in text] == []
 
@@ -151,14 +152,16 @@ def test_a_template_that_cannot_be_bound_stops_every_host(tmp_path: Path, name: 
     caller = CALLERS["role"][0] | {"hosts": "ndb_mgmd", "vars": given if place == "play" else {}}
     arguments = ["-e", json.dumps(given)] if place == "extra" else []
     code, output = run(tmp_path, [caller, delegating_play(tmp_path, "b")], *arguments)
-    assert (code, f"{name} of " in output) == (2, True), output
+    assert code == 2, output
+    assert f"{name} of " in output, output
     assert list(tmp_path.glob("*/from-*")) == []
 
 
 def test_an_undefined_value_of_a_delegate_is_not_replaced_with_a_default(tmp_path: Path) -> None:
     plays = [*CALLERS["playbook"], delegating_play(tmp_path, "localhost")]
     code, output = run(tmp_path, plays, "--limit=localhost,b", "-e", json.dumps({"ports": {"b": 2203}}))
-    assert (code, "'a.one'" in output) == (2, True), output
+    assert code == 2, output
+    assert "'a.one'" in output, output
     assert [path.parent.name for path in tmp_path.glob("*/from-*")] == ["b"]
 
 

@@ -83,7 +83,9 @@ def test_a_surplus_vm_that_was_not_checked_stays(tmp_path: Path, limit: str, sho
     inventory = write_inventory(tmp_path, {"ndb_sql": ["sql0", "sql1"], "others": ["other"]}, unreachable=["sql0"])
     arguments = ("--limit", limit, "-e", "lambdafs_index=0 lambdafs_ndb_sql_count=0")
     code, output = play("playbooks/plays/retire.yml", inventory, *arguments, PATH=no_units(tmp_path), **_EVERY_TASK)
-    assert (code != 0, shown in output, "aws_compute" in output) == (True, True, False), output
+    assert code != 0, output
+    assert shown in output, output
+    assert "aws_compute" not in output, output
 
 
 def test_a_surplus_vm_whose_sql_node_has_stopped_passes_its_check(tmp_path: Path) -> None:
@@ -92,7 +94,8 @@ def test_a_surplus_vm_whose_sql_node_has_stopped_passes_its_check(tmp_path: Path
     given = {"lambdafs_index": 0, "lambdafs_ndb_sql_count": 0, "ansible_user": "{{ lambdafs_ssh_user }}"}
     playbook, inventory = plays_of(tmp_path, "retire", *names), write_inventory(tmp_path, {"ndb_sql": ["sql0"]})
     code, output = play(playbook, inventory, "-e", json.dumps(given), PATH=no_units(tmp_path), **_EVERY_TASK)
-    assert (code, "sql0 : ok=2 " in output) == (0, True), output
+    assert code == 0, output
+    assert "sql0 : ok=2 " in output, output
 
 
 def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
@@ -102,7 +105,8 @@ def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
         "__lambdafs_listed": {"instances": [{"id": name, "state": state} for name, state in states.items()]},
     }
     code, output = play("playbooks/plays/retire.yml", write_inventory(tmp_path, {}), "-e", json.dumps(listed))
-    assert (code != 0, "'use of surplus VMs' did not pass on runs in" in output) == (True, True), output
+    assert code != 0, output
+    assert "'use of surplus VMs' did not pass on runs in" in output, output
 
 
 @pytest.mark.parametrize(
@@ -129,7 +133,9 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
     code, output = play(
         "playbooks/plays/resize.yml", inventory, "--limit", limit, "-e", json.dumps(given), **_EVERY_TASK
     )
-    assert (code != 0, shown in output, "Stop the VM" in output) == (True, True, False), output
+    assert code != 0, output
+    assert shown in output, output
+    assert "Stop the VM" not in output, output
 
 
 @pytest.mark.parametrize(
@@ -146,13 +152,16 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
 def test_a_step_fails_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
     inventory = write_inventory(tmp_path, _GROUPS, unreachable=["manager", "data0", "data1", "driver"])
     code, output = play(plays_of(tmp_path, playbook, name), inventory, "-e", "lambdafs_index=0 confirm_format=lambdafs")
-    assert (code != 0, f"Refusing to {refusal}:" in output, "UNREACHABLE" in output) == (True, True, False), output
+    assert code != 0, output
+    assert f"Refusing to {refusal}:" in output, output
+    assert "UNREACHABLE" not in output, output
 
 
 def test_teardown_cannot_start_after_its_confirmation_task(tmp_path: Path) -> None:
     inventory = write_inventory(tmp_path, {})
     code, output = play("playbooks/teardown.yml", inventory, "--start-at-task", "Remove the deployment")
-    assert (code != 0, "Refusing to remove the deployment" in output) == (True, True), output
+    assert code != 0, output
+    assert "Refusing to remove the deployment" in output, output
 
 
 _FIRST_START = """
@@ -180,4 +189,5 @@ def test_an_empty_data_node_does_not_start_while_its_peer_is_unknown(
     (tmp_path / "play.yml").write_text(_FIRST_START, encoding="utf-8")
     arguments = ("--limit", "data0", "-e", f"with_data={with_data}")
     code, output = play(tmp_path / "play.yml", write_inventory(tmp_path, _GROUPS), *arguments)
-    assert (code != 0, "did not pass on data1" in output) == (refused, refused), output
+    assert (code != 0) == refused, output
+    assert ("did not pass on data1" in output) == refused, output

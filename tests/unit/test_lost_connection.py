@@ -80,18 +80,22 @@ def test_a_host_that_stays_away_is_reported_with_the_bill(tmp_path, task, outcom
 def test_a_program_is_not_started_twice(tmp_path):
     task = {"lambdafs.cluster._transient_unit": {"name": "leader", "state": "started", "argv": ["true"]}}
     _code, output, runs = run_on_vm(tmp_path, task | {"check_mode": True}, "dropped")
-    assert (runs, "rescued=1" in output) == (1, True), output
+    assert runs == 1, output
+    assert "rescued=1" in output, output
 
 
 def test_a_host_that_is_down_from_the_start_is_not_awaited(tmp_path):
     (tmp_path / "down").touch()
     code, output, _runs = run_on_vm(tmp_path, WAIT)
-    assert (code, "reconnecting" in output) == (4, False), output
+    assert code == 4, output
+    assert "reconnecting" not in output, output
 
 
 def test_a_task_that_tolerates_an_unreachable_host_does_not_wait(tmp_path):
     code, output, runs = run_on_vm(tmp_path, UNIT | {"ignore_unreachable": True}, "dropped")
-    assert (code, runs, "ignored=1" in output) == (0, 1, True), output
+    assert code == 0, output
+    assert runs == 1, output
+    assert "ignored=1" in output, output
 
 
 def test_every_module_that_can_wait_long_on_a_vm_reconnects():
@@ -180,7 +184,9 @@ def test_a_driver_that_was_unreachable_skips_the_rest_of_its_series_and_joins_th
     inventory = write_inventory(tmp_path, {"driver_lambdafs": ["driver"], "vms": ["client"]}, unreachable=["client"])
     given = {"_experiment_system": "lambdafs", "__systems_left": ["lambdafs"], "lambdafs_ssh_timeout": 0}
     code, output = play(playbook, inventory, "-e", json.dumps(given))
-    assert (code, "unreachable=1" in output, "ended: False" in output) == (0, True, True), output
+    assert code == 0, output
+    assert "unreachable=1" in output, output
+    assert "ended: False" in output, output
 
 
 @pytest.mark.parametrize(("system", "group"), [("lambdafs", "driver_lambdafs"), ("hopsfs", "namenode_hopsfs")])

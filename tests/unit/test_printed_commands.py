@@ -109,7 +109,8 @@ def test_the_advice_for_mfa_replaces_the_profile_or_changes_nothing(environment,
     command = credentials_problem(environment).partition("Run: ")[2]
     shown = "AWS_PROFILE AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_REGION"
     done = shell(f"{command}; echo $? $(printenv {shown})", environment, f"{code}\n")
-    assert (done.stdout.strip(), "Traceback" in done.stderr) == (after, False), done.stderr
+    assert done.stdout.strip() == after, done.stderr
+    assert "Traceback" not in done.stderr, done.stderr
 
 
 def test_the_advice_for_mfa_records_when_its_keys_expire(environment):

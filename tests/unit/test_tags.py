@@ -77,7 +77,8 @@ def test_documented_commands_are_accepted() -> None:
 )
 def test_a_run_is_rejected_by_its_first_task(tmp_path: Path, playbook: str, arguments: str, message: str) -> None:
     code, output = play(playbook, write_inventory(tmp_path, {"ndb_datanode": ["node", "other"]}), *arguments.split())
-    assert (code != 0, message in output) == (True, True), output
+    assert code != 0, output
+    assert message in output, output
     assert "localhost : ok=1 changed=0 " in output, "only the search for templates in connection variables precedes it"
 
 

@@ -111,7 +111,8 @@ def test_an_action_pod_ends_with_its_invoker(cluster: Cluster) -> None:
     directory = cluster.directory / ACTION_PODS / cluster.pods["action"]["metadata"]["uid"]
     directory.mkdir(parents=True)
     cluster.replace("invoker")
-    assert (set(cluster.deleted), directory.exists()) == ({"action"}, True)
+    assert set(cluster.deleted) == {"action"}
+    assert directory.exists()
     del cluster.pods["action"]
     cluster.replace("kafka")
     assert not directory.exists()

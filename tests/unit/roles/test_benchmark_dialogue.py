@@ -120,4 +120,5 @@ def test_failed_operations_invalidate_a_run_of_the_workload(directory: Path) -> 
     (directory / "workload.yaml").write_text(workload, encoding="utf-8")
     run(directory, "random_workload")
     found = check_logs(directory, 0, 1)
-    assert (min(found["operations"].values()) > 0, len(found["problems"])) == (True, 1), found
+    assert min(found["operations"].values()) > 0, found
+    assert len(found["problems"]) == 1, found

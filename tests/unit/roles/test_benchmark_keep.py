@@ -31,5 +31,6 @@ def test_the_results_outlive_the_job(tmp_path, given, source, kept):
     variables = {given: str(tmp_path / source), "__benchmark_kept_dir": str(tmp_path / "home"), "awx_job_id": 7}
     variables |= {"_benchmark_keeper": "driver"} if given == "_benchmark_to_keep" else {}
     code, output = play(tmp_path / "keep.yml", inventory, "-e", json.dumps(variables))
-    assert (code, f"driver:{tmp_path / 'home' / kept}" in output) == (0, True), output
+    assert code == 0, output
+    assert f"driver:{tmp_path / 'home' / kept}" in output, output
     assert (tmp_path / "home" / kept / "output" / "result.txt").read_text(encoding="ascii") == "1000 ops/s"

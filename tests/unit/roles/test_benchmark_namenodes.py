@@ -70,7 +70,8 @@ def watched(monkeypatch, deployments, events):
 def test_thrashing_is_a_rate(monkeypatch, replaced, deployments, seconds, is_valid):
     events = [(12 + number, number % deployments, [f"new-{number}"]) for number in range(replaced)]
     counts, problems = watched(monkeypatch, deployments, events).turnover(100, 100 + seconds)
-    assert (counts["evictions"], not problems) == (replaced, is_valid)
+    assert counts["evictions"] == replaced
+    assert (not problems) == is_valid
 
 
 def test_an_exit_in_the_last_seconds_counts_when_its_session_has_expired(monkeypatch):

@@ -107,7 +107,8 @@ def runs(directory):  # noqa: F811
         recording = Recording.start(directory / "recording", environment)
         del environment["ANSIBLE_VAULT_PASSWORD_FILE"]
         code, output = play(playbook, inventory, "-vvv", "--diff", "-e", f"@{directory}/given.json", **environment)
-        assert (code, "DEPRECATION" in output) == (0, False), output[-3000:]
+        assert code == 0, output[-3000:]
+        assert "DEPRECATION" not in output, output[-3000:]
         return output + (recording.directory / "events").read_text(encoding="utf-8")
 
     return run
@@ -142,9 +143,12 @@ def test_each_run_stores_its_own_results_and_no_secret(directory, runs):  # noqa
     assert [len(list(folders[name].glob("output/*"))) for name in ("stat", "reads_v2")] == [2, 2]  # with the warm-up
     assert ["kubeconfig" in problem for problem in unproven["outcome"]["problems"]] == [True, True]
     assert (refused["outcome"]["phase"], refused["unit"]) == ("not started", {})
-    assert ("rescued=2" in output, list(directory.glob("run-*"))) == (True, [])
+    assert "rescued=2" in output
+    assert list(directory.glob("run-*")) == []
     stored = "".join(path.read_text(encoding="utf-8") for path in (directory / "results").rglob("*.*"))
-    assert ("Picked up" in stored, MARK in stored, MARK in output) == (True, False, False)
+    assert "Picked up" in stored
+    assert MARK not in stored
+    assert MARK not in output
 
 
 @pytest.mark.slow

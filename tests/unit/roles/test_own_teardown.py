@@ -28,7 +28,8 @@ def test_the_state_stays_until_the_user_gives_up_the_hosts(tmp_path):
     arguments = ("playbooks/teardown.yml", inventory, "-e", "lambdafs_cloud=none confirm_teardown=lambdafs")
 
     code, output = play(*arguments)
-    assert (code != 0, "confirm_lost_hosts=a,b" in output) == (True, True), output
+    assert code != 0, output
+    assert "confirm_lost_hosts=a,b" in output, output
     assert {path.name for path in state.iterdir()} >= files.keys()
 
     code, output = play(*arguments, "-e", "confirm_lost_hosts=a,b")

@@ -27,9 +27,12 @@ def test_a_replaced_jar_is_named_and_the_advice_installs_the_archive(tmp_path):
     inventory = write_inventory(tmp_path, {"driver_hopsfs": ["a"]})
 
     code, output = play(playbook, inventory)
-    assert (code != 0, str(home / "a.jar") in output) == (True, True), output
+    assert code != 0, output
+    assert str(home / "a.jar") in output, output
     assert sorted(home.parent.rglob("*")) == [home, home / "a.jar"]
 
     (home / "a.jar").rename(tmp_path / "mine.jar")
     code, output = play(playbook, inventory)
-    assert (code, (home / "a.jar").read_text(encoding="ascii"), (home / "hdfs").exists()) == (0, "baseline", True)
+    assert code == 0
+    assert (home / "a.jar").read_text(encoding="ascii") == "baseline"
+    assert (home / "hdfs").exists()

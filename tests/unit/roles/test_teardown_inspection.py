@@ -42,7 +42,9 @@ def test_what_could_not_be_inspected_is_deleted_only_by_name(tmp_path):
     arguments = (tmp_path / "play.yml", inventory, "-e", json.dumps(variables))
 
     code, output = play(*arguments)
-    assert (code != 0, "-e confirm_data_loss=ndb,driver " in output) == (True, True), output
+    assert code != 0, output
+    assert "-e confirm_data_loss=ndb,driver " in output, output
 
     code, output = play(*arguments, "-e", "confirm_data_loss=ndb,driver")
-    assert (code, str(tmp_path / "backups") in output) == (0, True), output
+    assert code == 0, output
+    assert str(tmp_path / "backups") in output, output

@@ -47,17 +47,22 @@ def test_the_installed_collection_reads_the_settings_of_the_project_and_reports_
     (tmp_path / "wrong.yml").write_text("clients: 1\noperations: read\n", encoding="utf-8")
     command = f"python {installed}/scripts/check.py '~/wrong.yml' cache-trial cache -e lambdafs_stop_after=1h"
     done = shell(command, tmp_path / "project", tmp_path)
-    assert (done.returncode, "It stops 1h after" in done.stdout) == (1, True), done.stderr
+    assert done.returncode == 1, done.stderr
+    assert "It stops 1h after" in done.stdout, done.stderr
     assert 1 < hourly(done.stdout) < 2
     skipped, wrong, missing = done.stderr.splitlines()
-    assert ("vault.yml" in skipped, "operations has 'read'" in wrong, "cache-trial" in missing) == (True, True, True)
+    assert "vault.yml" in skipped
+    assert "operations has 'read'" in wrong
+    assert "cache-trial" in missing
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("setting", ["lambdafs_cloud=none", "lambdafs_client_instance_type=x9.large"])
 def test_there_is_no_cost_without_all_prices(tmp_path, setting):
     done = shell(f"{CHECK} clients-trial -e {setting}", tmp_path, tmp_path)
-    assert (done.returncode, "minutes" in done.stdout, "$" in done.stdout) == (0, True, False), done.stderr
+    assert done.returncode == 0, done.stderr
+    assert "minutes" in done.stdout, done.stderr
+    assert "$" not in done.stdout, done.stderr
 
 
 @pytest.mark.slow
@@ -76,4 +81,6 @@ def test_wrong_settings_give_no_cost(tmp_path, settings, named):
 
 def test_a_python_without_ansible_is_named(tmp_path):
     done = shell("python -S scripts/check.py clients-trial", ROOT, tmp_path)
-    assert (done.returncode, "pip install" in done.stderr, "Traceback" in done.stderr) == (1, True, False)
+    assert done.returncode == 1
+    assert "pip install" in done.stderr
+    assert "Traceback" not in done.stderr

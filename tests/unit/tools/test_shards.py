@@ -75,7 +75,8 @@ def test_a_rerun_resumes_with_the_shards_that_have_not_passed(checkout):
     (checkout / "build" / "repaired").touch()
     assert (shards(checkout, "resume", "quick")[0], runs(checkout)) == (0, 1)
     code, output = shards(checkout, "status", "quick")
-    assert (code, git(checkout, "rev-parse", "HEAD^{tree}")[:12] in output) == (0, True)
+    assert code == 0
+    assert git(checkout, "rev-parse", "HEAD^{tree}")[:12] in output
     assert (shards(checkout, "run", "quick")[0], runs(checkout)) == (0, 2)
 
 
@@ -114,7 +115,10 @@ def assert_cleaned_up(checkout):
 def test_a_shard_that_times_out_cleans_up_and_the_next_one_runs(checkout):
     (checkout / "tests" / "shards.toml").write_text('stuck.make = ["stuck"]\ngood.make = ["good"]\n')
     code, output = shards(checkout, "run", "--jobs", "1", "--timeout", "0.05")
-    assert (code, "stuck: timed out" in output, "where it waits" in output, runs(checkout)) == (1, True, True, 1)
+    assert code == 1
+    assert "stuck: timed out" in output
+    assert "where it waits" in output
+    assert runs(checkout) == 1
     assert_cleaned_up(checkout)
 
 
@@ -130,7 +134,9 @@ def test_an_interrupted_shard_cleans_up_and_reports_where_it_was(checkout):
 
 def test_an_unknown_name_is_rejected_before_any_shard_runs(checkout):
     code, output = shards(checkout, "run", "good", "god")
-    assert (code, "god" in output, (checkout / "build").exists()) == (1, True, False)
+    assert code == 1
+    assert "god" in output
+    assert not (checkout / "build").exists()
 
 
 def test_the_names_are_listed_for_a_matrix(checkout):
@@ -212,4 +218,6 @@ def test_only_a_covered_file_affects_a_shard_and_voids_its_pass(checkout):
         assert json.loads(shards(checkout, "list", "--since", "HEAD")[1]) == affected
         assert shards(checkout, "status")[0] == len(affected)
     code, output = shards(checkout, "run", "--since", "mian")
-    assert (code, "mian" in output, runs(checkout)) == (1, True, 1)
+    assert code == 1
+    assert "mian" in output
+    assert runs(checkout) == 1

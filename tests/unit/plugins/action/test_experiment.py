@@ -58,7 +58,8 @@ def test_a_second_report_changes_nothing_and_check_mode_writes_nothing(tmp_path:
     directory = measured(tmp_path / "one", "clients: [0, 1]\nrepetitions: 2\noperations: write\n", latency_ms=LATENCY)
     arguments = {"folders": [str(directory)], "path": str(tmp_path / "report")}
     reported = run(experiment_report, arguments, check=True)
-    assert (reported["changed"], (tmp_path / "report").exists()) == (True, False)
+    assert reported["changed"] is True
+    assert not (tmp_path / "report").exists()
     assert "usd_per_million_ops" in reported["diff"][0]["after"]
     assert run(experiment_report, arguments)["changed"]
     names = {"results.csv", "manifest.json", "figure.svg", "figure.png", "ratios.txt", "ratios.csv"}
@@ -101,7 +102,8 @@ def test_results_with_other_bursts_than_the_named_figure_move(tmp_path: Path, st
     measured(tmp_path / "one", text + stored)
     (tmp_path / "one.yml").write_text(f"{text}paper_figure: 8", encoding="utf-8")
     found = run(experiment_info, {"file": str(tmp_path / "one.yml"), "folder": str(tmp_path), "deployment": DEPLOYMENT})
-    assert (found["earlier_format"], found["plan"]["left"] > 0) == (is_earlier, is_earlier)
+    assert found["earlier_format"] == is_earlier
+    assert (found["plan"]["left"] > 0) == is_earlier
 
 
 @pytest.mark.slow

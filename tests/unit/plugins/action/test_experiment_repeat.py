@@ -199,7 +199,8 @@ def test_the_readme_says_where_to_put_what_the_results_lack(author, colleague, m
     places = re.findall(r"`(~/bundle[-\d]*)`.*?(\w+)  hadoop-lambdafs", readme, re.DOTALL)
     assert places == [("~/bundle", "e" * 64), ("~/bundle-2", archive)]
     assert f"lack the jar with SHA-256 `{author.parts['namenode_jars'][0]}`" in readme
-    assert ("private" in readme, list(file.parent.glob("jars/*"))) == (False, [])
+    assert "private" not in readme
+    assert list(file.parent.glob("jars/*")) == []
     monkeypatch.setenv("HOME", str(colleague.directory))
     colleague.parts = author.parts
     assert colleague.plan(file)["plan"]["left"] == 2
@@ -209,7 +210,9 @@ def test_the_readme_says_where_to_put_what_the_results_lack(author, colleague, m
 
 def test_check_mode_writes_nothing_and_a_repeat_in_place_changes_nothing(author):
     checked = author.write(author.plan(author.file(TWO_JARS)), check=True)
-    assert (checked["changed"], len(checked["diff"]), author.repeat.parent.exists()) == (True, 5, False)
+    assert checked["changed"] is True
+    assert len(checked["diff"]) == 5
+    assert not author.repeat.parent.exists()
     author.measure(author.file(TWO_JARS))
     shutil.rmtree(author.directory / "private")
     again = author.plan(author.repeat / "experiment.yml")

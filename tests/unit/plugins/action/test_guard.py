@@ -44,7 +44,8 @@ def test_an_unreachable_host_leaves_no_proof(tmp_path: Path, playbook: Path) -> 
 def test_check_mode_needs_no_connection(tmp_path: Path, playbook: Path) -> None:
     playbook.write_text(PLAYBOOK.replace('- ansible.builtin.raw: "true"', ""), encoding="utf-8")
     code, output = play(playbook, write_inventory(tmp_path, {"nodes": ["a", "b"]}, unreachable=["b"]), "--check")
-    assert (code, "ERASED" in output) == (0, True), output
+    assert code == 0, output
+    assert "ERASED" in output, output
 
 
 @pytest.mark.parametrize(

@@ -54,7 +54,9 @@ def _inventory(tmp_path: Path) -> Path:
 )
 def test_a_rejected_run_does_nothing(inventory: Path, playbook: str, arguments: str, message: str) -> None:
     code, output = play(inventory.parent / playbook, inventory, *arguments.split())
-    assert (code != 0, message in output, "WORKED" in output) == (True, True, False), output
+    assert code != 0, output
+    assert message in output, output
+    assert "WORKED" not in output, output
 
 
 @pytest.mark.parametrize(
@@ -67,9 +69,11 @@ def test_a_rejected_run_does_nothing(inventory: Path, playbook: str, arguments: 
 )
 def test_an_accepted_run_goes_on(inventory: Path, playbook: str, arguments: str, shown: str) -> None:
     code, output = play(inventory.parent / playbook, inventory, *arguments.split())
-    assert (code, shown in output) == (0, True), output
+    assert code == 0, output
+    assert shown in output, output
 
 
 def test_a_limit_on_an_empty_inventory_is_rejected(inventory: Path) -> None:
     code, output = play(inventory.parent / "ours/job.yml", write_inventory(inventory.parent, {}), "--limit", "nodes")
-    assert (code != 0, "--limit matches no host" in output) == (True, True), output
+    assert code != 0, output
+    assert "--limit matches no host" in output, output

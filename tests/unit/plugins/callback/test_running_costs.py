@@ -50,4 +50,6 @@ def test_a_signal_during_the_start_of_a_task_ends_the_run(tmp_path, name):
         text=True,
         check=False,
     )
-    assert (done.returncode, "first task" in done.stdout, "second task" in done.stdout) == (INTERRUPTED, True, False)
+    assert done.returncode == INTERRUPTED
+    assert "first task" in done.stdout
+    assert "second task" not in done.stdout

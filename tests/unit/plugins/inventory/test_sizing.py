@@ -83,7 +83,9 @@ def test_a_job_of_awx_keeps_the_sizing_unless_it_is_set(variables, tmp_path, set
     shutil.copy(ROOT / "playbooks/plays/scope.yml", tmp_path / "plays")
     (tmp_path / "job.yml").write_text(JOB, encoding="utf-8")
     code, output = play(tmp_path / "job.yml", inventory, "-e", json.dumps(survey))
-    assert (code, f"localhost={expected}" in output, f"server={expected}" in output) == (0, True, True), output
+    assert code == 0, output
+    assert f"localhost={expected}" in output, output
+    assert f"server={expected}" in output, output
 
 
 def test_adoption_reads_what_aws_does_not_show_from_the_state_directory(variables, tmp_path):

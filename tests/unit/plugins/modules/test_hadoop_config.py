@@ -158,4 +158,5 @@ def test_a_final_property_cannot_be_overridden(tmp_path: Path, capsys: pytest.Ca
     final = "<property><name>own</name><value>1</value><final>true</final></property>"
     path.write_text(f"<configuration>{final}</configuration>", encoding="utf-8")
     result = run(capsys, path=str(path), format="xml", properties={}, temporary_properties={"own": 2})
-    assert (result["failed"], "marks own as final" in result["msg"]) == (True, True)
+    assert result["failed"] is True
+    assert "marks own as final" in result["msg"]

@@ -63,7 +63,9 @@ def test_the_probe_repeats_a_request_only_within_its_timeout(
     options, responses = openwhisk
     responses += given
     problem = run(_whisk_namenode_probe, capsys, **options, timeout=timeout)["problem"]
-    assert (named in problem, bool(problem), responses) == (True, bool(named), [])
+    assert named in problem
+    assert bool(problem) == bool(named)
+    assert responses == []
 
 
 @pytest.mark.parametrize(("age", "failure", "fails"), [(0, "", True), (600, "", False), (600, "HTTP 400", True)])

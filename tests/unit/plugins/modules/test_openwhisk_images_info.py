@@ -87,7 +87,8 @@ def test_a_kept_digest_must_still_be_there(monkeypatch: pytest.MonkeyPatch, kept
         installed = [f"{served.address}/own/namenode:1@{kept}", f"{served.address}/own/replaced:1@sha256:deleted"]
         monkeypatch.setattr(openwhisk_images_info, "_installed_images", lambda _module: installed)
         message = left(monkeypatch, manifest(served.address, "own/namenode:1")).result.get("msg", "")
-        assert (f"{installed[0]} (the tag now has {DIGEST})" in message, bool(message)) == (is_rejected,) * 2
+        assert (f"{installed[0]} (the tag now has {DIGEST})" in message) is is_rejected
+        assert bool(message) is is_rejected
         # The settings follow the advice
         served.images[f"own/namenode:{DIGEST}"] = FORM
         assert "msg" not in left(monkeypatch, manifest(served.address, f"own/namenode:1@{DIGEST}")).result

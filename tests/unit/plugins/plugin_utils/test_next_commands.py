@@ -88,7 +88,8 @@ def test_a_secret_is_hidden_and_the_command_does_not_run_without_it(argument: st
     found = commands(extra_vars=(argument,))
     assert "hunter2" not in "".join(found)
     done = subprocess.run(["sh", "-c", f"echo {found[0]}"], env={}, capture_output=True, text=True, check=False)
-    assert (done.returncode != 0, done.stdout) == (True, "")
+    assert done.returncode != 0
+    assert done.stdout == ""
 
 
 def test_a_public_value_reaches_ansible_unchanged() -> None:

@@ -113,7 +113,9 @@ def test_the_tasks_of_a_network_leave_one_of_each(api, tmp_path):
     (tmp_path / "play.yml").write_text(yaml.safe_dump(content), encoding="utf-8")
     api.faults = dict.fromkeys(CREATIONS, LOST)
     code, output = play(tmp_path / "play.yml", write_inventory(tmp_path, {}))
-    assert (code, api.faults, "changed=3" in output) == (0, {}, True), output
+    assert code == 0, output
+    assert api.faults == {}, output
+    assert "changed=3" in output, output
 
     own = [{"Name": "tag:Cluster", "Values": ["ours"]}]
     (vpc,) = api.ec2.describe_vpcs(Filters=own)["Vpcs"]

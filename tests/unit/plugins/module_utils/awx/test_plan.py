@@ -34,7 +34,9 @@ def test_an_unusable_aws_key_is_never_stored(key, earlier, is_kept):
     found = Credentials(awx(credentials=[stored]))
     found.store_aws(*key, {"AWS_ACCESS_KEY_ID": "of-the-session", "AWS_SESSION_TOKEN": "token"})
     assert found.stored == []
-    assert (found.kept == {"aws": 5}, bool(found.warnings), not found.problems) == (is_kept,) * 3
+    assert (found.kept == {"aws": 5}) is is_kept
+    assert bool(found.warnings) is is_kept
+    assert bool(found.problems) is not is_kept
 
 
 @pytest.mark.parametrize("key", [KeyFile(""), KeyFile("/key", "text", encrypted=True)])
@@ -48,7 +50,8 @@ def test_a_key_that_a_job_cannot_load_is_rejected(key):
 def test_a_named_credential_has_to_be_unambiguous(organizations, kept):
     found = Credentials(awx(credentials=[{"id": one, "name": "prod", "organization": one} for one in organizations]))
     found.use("aws", "prod")
-    assert (found.kept, bool(found.problems)) == (kept, not kept)
+    assert found.kept == kept
+    assert bool(found.problems) == (not kept)
 
 
 @pytest.mark.parametrize(

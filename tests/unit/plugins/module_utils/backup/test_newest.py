@@ -32,7 +32,8 @@ def test_a_restore_does_not_skip_a_newer_backup_with_a_name(place, name):
     write(place, NOW, 50_000, name)
     with pytest.raises(BackupError, match=f"-e backup_name={name}"):
         inspect(store, "open")
-    assert (inspect(store, "verify")["name"], f"/{name} " in inspect(store, "list")["newest"]) == (name, True)
+    assert inspect(store, "verify")["name"] == name
+    assert f"/{name} " in inspect(store, "list")["newest"]
     assert [inspect(store, "open", one)["name"] for one in (name, nightly.name)] == [name, nightly.name]
     later = write(place, NOW + 1, 50_000)
     assert inspect(store, "open")["name"] == later.name

@@ -77,7 +77,8 @@ def test_a_backup_with_a_wrong_part_is_no_copy_for_retention_and_the_teardown(pl
     store = place[0]
     good, bad = write(place, NOW - 1, keep=2), released(place, 3, {3: NODE_3, 4: NODE_3})
     line = describe_newest(read_catalog(store), "own", store.url, "", NOW)
-    assert (f"{bad} is damaged" in line, f"/{good.name} " in line) == (True, True)
+    assert f"{bad} is damaged" in line
+    assert f"/{good.name} " in line
     new = write(place, NOW + 1, keep=2)
     assert prune(store, "own", new.name, 2, 0, NOW) == []
     assert prune(store, "own", new.name, 1, 0, NOW) == [good.name]

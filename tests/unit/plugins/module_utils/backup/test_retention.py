@@ -147,5 +147,6 @@ def test_the_newest_backup_is_a_complete_one_of_this_deployment():
     ):
         backups = taken(backups, NOW + DAY, **fields)
     line = describe_newest(backups, "own", "/backups", "here", NOW + 2 * DAY + 3 * 3600 + 10)
-    assert (" 2d3h " in line, "/backups/mine " in line) == (True, True)
+    assert " 2d3h " in line
+    assert "/backups/mine " in line
     assert "/backups/" not in describe_newest(backups, "own", "/backups", "new", NOW)

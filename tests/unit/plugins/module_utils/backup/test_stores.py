@@ -168,7 +168,9 @@ def test_runs_that_share_the_staging_directory_keep_their_own_files(s3, tmp_path
     checked = check.local("old", ["znodes.gz"])
     check.remove_copies()
     elsewhere.clean()
-    assert (copy.exists(), restore.work.exists(), checked.exists()) == (True, True, False)
+    assert copy.exists()
+    assert restore.work.exists()
+    assert not checked.exists()
 
 
 def test_s3_objects_are_encrypted_and_those_of_others_stay(s3, tmp_path):
@@ -362,4 +364,5 @@ def test_a_backup_that_was_moved_away_loses_only_its_link(tmp_path):
     link = Path(place[0].url, write(place, NOW).name)
     link.symlink_to(link.rename(tmp_path / "moved"))
     assert prune(place[0], "own", write(place, NOW + 1).name, 1, 0, NOW) == [link.name]
-    assert ((tmp_path / "moved/SHA256SUMS").exists(), place[0].clean()) == (True, False)
+    assert (tmp_path / "moved/SHA256SUMS").exists()
+    assert not place[0].clean()

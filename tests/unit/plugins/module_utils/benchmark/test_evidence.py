@@ -57,7 +57,8 @@ def test_a_run_is_valid_without_its_cpu_use_and_its_namenodes_logs(tmp_path):
     after = QUERIED | {"cpu": {"msg": "no metrics"}, "logs": {"msg": "no logs"}}
     found, (cpu, logs) = judged(tmp_path, after=after, journals=[{"item": "nn", "msg": "no journal"}])
     assert (found["outcome"]["problems"], found["namenode_cache"]) == ([], True)
-    assert (cpu.endswith(": no metrics"), logs.endswith(": no logs; no journal")) == (True, True)
+    assert cpu.endswith(": no metrics")
+    assert logs.endswith(": no logs; no journal")
     assert judged(tmp_path)[1] == []
 
 
@@ -76,7 +77,8 @@ def test_a_failed_query_does_not_prevent_the_next(monkeypatch, error):
     monkeypatch.setattr(release_queries, "cpu_times", Mock(side_effect=error))
     given = {"queries": ["cpu", "queue"], "after": 0, "timeout": 1}
     found = release_queries.query_release(Mock(select=Mock(return_value=[])), given)
-    assert ("401" in found["cpu"]["msg"], found["queue"]) == (True, {"queues": {}})
+    assert "401" in found["cpu"]["msg"]
+    assert found["queue"] == {"queues": {}}
 
 
 @pytest.mark.parametrize(

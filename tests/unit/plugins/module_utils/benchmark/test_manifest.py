@@ -86,4 +86,5 @@ def test_samples_that_are_not_of_the_operations_have_no_percentiles(
     system: str, benchmark_name: str, operations: dict[str, int]
 ) -> None:
     found = published(system, benchmark_name, **operations)["latency_ms"]
-    assert (found.keys(), found["samples"] == "operations") == ({"count", "mean", "samples"}, False)
+    assert found.keys() == {"count", "mean", "samples"}
+    assert found["samples"] != "operations"

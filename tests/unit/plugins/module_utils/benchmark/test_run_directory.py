@@ -42,7 +42,8 @@ def test_a_run_starts_without_the_files_of_the_previous_one(prepare, directory, 
     for name in (".leader_key", "a/paths.txt"):
         (tmp_path / "output" / name).touch()
     found = prepare(directory, files={"plan.json": "{}"}, directories=["data"], outputs=["output", "data", "none"])
-    assert (found["earlier"], (tmp_path / "data").is_dir()) == (["output/a/paths.txt"], True)
+    assert found["earlier"] == ["output/a/paths.txt"]
+    assert (tmp_path / "data").is_dir()
     assert {file.name: file.stat().st_mode & 0o777 for file in directory.iterdir()} == {"plan.json": 0o600, MARK: 0o600}
 
 
@@ -52,7 +53,8 @@ def test_the_teardown_has_the_path_of_the_role():
 
 def test_all_that_the_role_writes_is_deleted(clean, directory):
     runs = [clean(directory, _ansible_check_mode=is_dry) for is_dry in (True, False, False)]
-    assert ([one["changed"] for one in runs], directory.exists()) == ([True, True, False], False)
+    assert [one["changed"] for one in runs] == [True, True, False]
+    assert not directory.exists()
 
 
 @pytest.mark.parametrize("name", ["leader.log.1", "__pycache__/mine.pyc"])
@@ -62,7 +64,8 @@ def test_another_file_stays_and_blocks_the_next_run(clean, prepare, directory, n
     assert (directory / "leader.log").exists()
     warnings = []
     monkeypatch.setattr(_benchmark_cleanup.AnsibleModule, "warn", warnings.append)
-    assert (clean(directory)["changed"], name in str(warnings)) == (True, True)
+    assert clean(directory)["changed"] is True
+    assert name in str(warnings)
     assert [path for path in directory.rglob("*") if path.is_file()] == [directory / name]
 
 
@@ -70,13 +73,16 @@ def test_another_file_stays_and_blocks_the_next_run(clean, prepare, directory, n
 def test_a_directory_of_the_user_keeps_a_file_that_is_named_like_ours(clean, prepare, tmp_path, name):
     (mine := tmp_path / "run").mkdir()
     (mine / name).touch()
-    assert (prepare(mine).get("failed"), clean(mine)["changed"], (mine / name).exists()) == (True, False, True)
+    assert prepare(mine).get("failed")
+    assert clean(mine)["changed"] is False
+    assert (mine / name).exists()
 
 
 def test_a_follower_that_never_started_is_cleaned_up(clean, prepare, tmp_path):
     prepare(directory := tmp_path / "run")
     (directory / "paths.txt").touch()
-    assert (clean(directory)["changed"], directory.exists()) == (True, False)
+    assert clean(directory)["changed"] is True
+    assert not directory.exists()
 
 
 def test_the_files_are_written_without_a_temporary_one_that_could_stay(prepare, tmp_path, monkeypatch):

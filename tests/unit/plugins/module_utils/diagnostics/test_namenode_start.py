@@ -89,4 +89,5 @@ def test_the_fake_runtime_fails_in_the_same_ways(
     code = tmp_path / "code"
     code.write_bytes(base64.b64encode(packing.jar(members)))
     cause = failed_start(stamped(behavior.start_failure(code, "a.Main", options)))
-    assert (named in cause, bool(cause)) == (True, bool(named))
+    assert named in cause
+    assert bool(cause) == bool(named)

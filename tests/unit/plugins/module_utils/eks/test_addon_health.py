@@ -69,7 +69,8 @@ def test_a_normal_start_is_no_obstacle(container, expected):
 def test_a_workload_needs_all_pods_of_its_current_template(kind, status, problem):
     found = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": {"observedGeneration": 2} | status}
     message = workload_problem(kind, "it", found)
-    assert (problem in message, bool(message)) == (True, bool(problem))
+    assert problem in message
+    assert bool(message) == bool(problem)
 
 
 def test_a_missing_workload_is_a_problem():

@@ -169,11 +169,9 @@ def test_node_groups_of_a_cluster_that_does_not_exist_are_none() -> None:
 
 def test_a_new_group_gets_its_disk_from_the_launch_template_and_records_the_size() -> None:
     created = creation({**PARAMS, "launch_template": "ours"})
-    assert (created["launchTemplate"], created["tags"]["DiskSize"], "diskSize" in created) == (
-        {"name": "ours"},
-        "64",
-        False,
-    )
+    assert created["launchTemplate"] == {"name": "ours"}
+    assert created["tags"]["DiskSize"] == "64"
+    assert "diskSize" not in created
     found = nodegroup(diskSize=None, launchTemplate={"name": "ours"}, tags=created["tags"])
     assert changes(found, {**PARAMS, "purge_tags": True}) == []
     with pytest.raises(AnsibleAWSError, match="has disk_size 64, which cannot be changed"):

@@ -86,7 +86,8 @@ def test_only_the_setting_changes_the_version_of_a_cluster(setting, status, requ
     role.variables |= {f"__lambdafs_{kind}_subnet_cidrs": [] for kind in ("public", "private")}
     cluster = {"version": "1.35", "status": status, "tags": role.value("__aws_eks_owner")}
     plan = eks_cluster_plan([], [], [cluster] if status else [], role.value("__aws_eks_wanted"))
-    assert (plan["version"], bool(plan["problem"])) == (requested, is_rejected)
+    assert plan["version"] == requested
+    assert bool(plan["problem"]) == is_rejected
 
 
 @pytest.mark.parametrize(("day", "is_named"), [(RELEASE_DAY, False), ("2027-01-01", True), ("2028-01-01", True)])

@@ -90,7 +90,8 @@ def test_a_table_is_kept_beside_the_files_of_a_user(directory):
     shutil.rmtree(directory / "runs/run-000")
     report(directory)
     assert content(directory / "earlier/1") == {"ratios.txt": b"mine"}
-    assert (len(column(directory / "earlier/2", "run")), "notes.txt" in content(directory / "earlier/2")) == (8, False)
+    assert len(column(directory / "earlier/2", "run")) == 8
+    assert "notes.txt" not in content(directory / "earlier/2")
 
 
 def test_a_kept_table_can_be_drawn_beside_its_runs_and_names_them_elsewhere(directory, tmp_path):
@@ -131,7 +132,8 @@ def test_a_dropped_build_and_a_repeated_run_are_named(directory):
     (directory / "experiment.json").write_text(json.dumps(definition), encoding="utf-8")
     shutil.copytree(directory / "runs/run-000", directory / "runs/run-100")
     ratios = " ".join(report(directory)["ratios"].split())
-    assert ("4 of a build that" in ratios, "1 repeated" in ratios) == (True, True)
+    assert "4 of a build that" in ratios
+    assert "1 repeated" in ratios
 
 
 @pytest.mark.parametrize(
@@ -160,7 +162,8 @@ def test_the_plan_names_the_points_that_the_baseline_lacks(directory):
     text = FILE.replace("[1, 2]", "[1, 2, 4]").replace("[write]", "[write, stat]")
     found = plan(directory, text)
     (notice,) = found["notices"]
-    assert ("'baseline'" in notice, "write at 4; stat at 1, 2, 4" in notice) == (True, True)
+    assert "'baseline'" in notice
+    assert "write at 4; stat at 1, 2, 4" in notice
     assert found["earlier_tables"] == ""
     assert "write at 1, 2" in plan(directory, MORE_THREADS)["notices"][1]
     assert plan(directory, text, "baseline")["notices"] == plan(directory, FILE, "new")["notices"] == []
@@ -180,7 +183,8 @@ def test_warm_ups_and_invalid_runs_are_not_missed(directory):
 
 def test_the_plan_names_the_directory_that_results_of_an_earlier_version_move_to(tmp_path):
     (notice,) = plan(earlier(tmp_path / "one"), FILE)["notices"]
-    assert ("2 valid runs" in notice, str(tmp_path / "one-earlier") in notice) == (True, True)
+    assert "2 valid runs" in notice
+    assert str(tmp_path / "one-earlier") in notice
 
 
 def test_the_role_keeps_runs_that_were_in_no_table_so_that_they_can_be_drawn(tmp_path, monkeypatch):
@@ -191,7 +195,9 @@ def test_the_role_keeps_runs_that_were_in_no_table_so_that_they_can_be_drawn(tmp
     for options, exists in ((["--check"], False), ([], True)):
         inventory = write_inventory(tmp_path, {})
         code, output = play(tmp_path / "play.yml", inventory, "-e", f"@{tmp_path}/planned.json", *options)
-        assert (code, "threads 16 (now 32)" in output, (directory / "earlier").exists()) == (0, True, exists), output
+        assert code == 0, output
+        assert "threads 16 (now 32)" in output, output
+        assert (directory / "earlier").exists() == exists, output
     kept = directory / "earlier/1"
     assert (column(kept, "threads"), plan(directory, MORE_THREADS)["earlier_tables"]) == (["16"] * 4, str(kept))
 

@@ -54,7 +54,9 @@ def test_each_run_has_its_number_point_throughput_and_the_time_left(experiment):
 def test_an_invalid_run_has_its_cause_and_does_not_count(experiment):
     definition, runs, results = experiment
     line, left = progress(definition, results[:1], runs[1], "a follower ended", NO_VMS)
-    assert ("run 2 of 4" in line, "invalid (a follower ended)" in line, left) == (True, True, 3)
+    assert "run 2 of 4" in line
+    assert "invalid (a follower ended)" in line
+    assert left == 3
 
 
 def test_warmups_and_preparations_have_no_number(experiment):

@@ -61,7 +61,8 @@ def planned(*, measured=True):
 def test_the_forecast_has_a_cost_only_on_aws(measured, hourly_usd, end):
     start = "x: 3 of 4 runs are left, plus 1 warm-ups and 2 preparations; about 31 minutes"
     first, *afterwards = experiment_forecast(planned(measured=measured), hourly_usd).split(". ")
-    assert (first, bool(afterwards)) == (start + end, bool(hourly_usd))
+    assert first == start + end
+    assert bool(afterwards) == bool(hourly_usd)
 
 
 @pytest.mark.parametrize(

@@ -61,7 +61,9 @@ def test_a_host_gets_the_jars_whose_checksums_label_the_runs(work, tmp_path):
         assert [sha256_of(on_host["jar"])] == [applied["namenodes"]["checksum"]] == parts["namenode_jars"]
     assert files["both"]["parts"]["namenode_jars"] == [sha256_of(work / "jars/mine.jar")]
     assert "mine.jar" not in str(with_checksums({"variants": variants}, files))
-    assert (remove(stage, check_mode=True), remove(stage, check_mode=False), stage.exists()) == (True, True, False)
+    assert remove(stage, check_mode=True)
+    assert remove(stage, check_mode=False)
+    assert not stage.exists()
 
 
 def test_a_jar_that_changed_after_the_plan_is_not_installed(work, tmp_path):
@@ -110,7 +112,8 @@ def test_a_directory_that_an_interruption_left_without_its_mark_is_still_ours(tm
     if is_resumed:
         install(stage, [], run)
         assert stage.stat().st_mode & 0o1777 == 0o755
-    assert (remove(stage, check_mode=False), stage.exists()) == (True, False)
+    assert remove(stage, check_mode=False)
+    assert not stage.exists()
 
 
 def test_a_partly_deleted_archive_is_installed_again(work, tmp_path):

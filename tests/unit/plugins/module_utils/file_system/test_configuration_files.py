@@ -46,7 +46,8 @@ def test_extra_properties_go_into_their_own_file():
 def test_a_null_property_is_not_written():
     extra = {"core_site": {"fs.default.name": None, "mine": None, "list": ["a", True]}}
     _site, core, _ndb = hadoop_files(FACTS, "hopsfs", "/c", extra)
-    assert ("fs.default.name" in core["properties"], core["overrides"]) == (False, {"list": "a,true"})
+    assert "fs.default.name" not in core["properties"]
+    assert core["overrides"] == {"list": "a,true"}
 
 
 def test_drift_names_each_file_that_differs_and_its_properties():

@@ -74,7 +74,8 @@ def test_a_linked_file_stays_a_link(home):
     run(authorization_edits(home, OURS, []))
     assert (home / "keys").read_text(encoding="ascii") == f"{OURS}\n"
     run(authorization_edits(home, "", [OURS]))
-    assert ((home / ".ssh/authorized_keys").is_symlink(), (home / "keys").read_bytes()) == (True, b"")
+    assert (home / ".ssh/authorized_keys").is_symlink()
+    assert (home / "keys").read_bytes() == b""
 
 
 @pytest.mark.parametrize("own", [b"", b"Host mine\n  User me"])

@@ -58,7 +58,9 @@ def test_the_exception_is_quoted_and_the_whole_log_is_saved(api: Api, tmp_path: 
     saved = file.read_text(encoding="utf-8")
     assert note.endswith(str(file))
     assert file.stat().st_mode & 0o077 == 0
-    assert (saved.count(FRAMES[0]), "Unhealthy" in saved, "-value" in saved) == (600, True, False)
+    assert saved.count(FRAMES[0]) == 600
+    assert "Unhealthy" in saved
+    assert "-value" not in saved
 
 
 def test_a_container_that_crashes_again_during_the_report_is_quoted(api: Api, monkeypatch: pytest.MonkeyPatch) -> None:

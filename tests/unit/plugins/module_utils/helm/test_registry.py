@@ -79,7 +79,8 @@ def test_a_registry_that_is_not_there_is_unknown() -> None:
     with serving(Registry()) as registry:
         pass
     found = query_image(f"{registry.address}/a/b:1", SECONDS)
-    assert (found.state, "cannot be reached" in found.reason) == (UNKNOWN, True)
+    assert found.state == UNKNOWN
+    assert "cannot be reached" in found.reason
 
 
 def test_an_unresponsive_registry_times_out() -> None:

@@ -234,7 +234,9 @@ def with_data(helm: MemoryHelm, check_mode: bool = False, exists: bool = True) -
 def test_without_a_record_the_first_values_are_used_only_if_there_is_no_data(exists: bool, action: str) -> None:
     helm = MemoryHelm()
     planned = with_data(helm, check_mode=True, exists=exists)
-    assert (planned.action, "wipeAndInit: true" in planned.after, helm.log) == (action, not exists, [])
+    assert planned.action == action
+    assert ("wipeAndInit: true" in planned.after) == (not exists)
+    assert helm.log == []
     assert with_data(helm, exists=exists).action == action
     assert helm.revisions[1].values["db"]["wipeAndInit"] is not exists
     assert not with_data(helm).changed

@@ -158,7 +158,8 @@ def test_only_staged_parts_are_removed(tmp_path, share):
     assert set(root.rglob("*")) == {*mine, root / "BACKUP-5"}
     mine[0].unlink()
     mine[1].unlink()
-    assert (share[0].remove(), root.exists()) == (False, False)
+    assert not share[0].remove()
+    assert not root.exists()
 
 
 def test_a_disk_too_small_for_the_unpacked_parts_is_rejected(tmp_path, share):
@@ -254,4 +255,5 @@ def test_an_upload_is_retried_unless_it_is_rejected(tmp_path, server):
     assert server.seen == [DATA, DATA]
     with pytest.raises(PartError, match="S3 returned 403 ExpiredToken, expected") as raised:
         part_http.upload(tmp_path / "piece", f"{server.url}/?signature=expired", {})
-    assert (len(server.seen), "ignature" in str(raised.value)) == (3, False)
+    assert len(server.seen) == 3
+    assert "ignature" not in str(raised.value)

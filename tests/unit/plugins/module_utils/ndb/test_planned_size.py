@@ -28,7 +28,8 @@ def memory_problems(size_mb, has_data=False, before_mb=0):
 
 def test_a_size_beyond_a_hosts_memory_is_rejected_with_one_that_fits():
     (problem,) = memory_problems(16000)
-    assert ("small" in problem, "big" in problem) == (True, False)
+    assert "small" in problem
+    assert "big" not in problem
     assert memory_problems(int(re.findall(r"ndb_mgmd_datanode_memory_mb to (\d+)", problem)[0])) == []
 
 

@@ -51,4 +51,5 @@ def test_skipped_releases_and_downgrades_are_rejected(running: list[str], wanted
     [("9.7.4", "28.7.0", True), ("9.7.4", "28.4.1", False), ("30.4.0", "30.4.1", False), ("", "30.4.1", False)],
 )
 def test_a_path_beyond_the_announced_releases_is_left_to_mysql(running: str, wanted: str, warns: bool) -> None:
-    assert (upgrade_problems([running], wanted), bool(upgrade_warnings([running], wanted))) == ([], warns)
+    assert upgrade_problems([running], wanted) == []
+    assert bool(upgrade_warnings([running], wanted)) == warns

@@ -87,7 +87,8 @@ def test_a_node_that_is_too_small_is_told_as_such() -> None:
 def test_stem_cells_serve_namenodes_of_their_own_memory_alone(memory: str, fits: bool) -> None:
     cell = {"initialCount": 2, "memory": memory, "reactive": {"minCount": 1, "maxCount": 3}}
     cells, wrong = stem_cells({"namenode": [{"kind": KIND, "stemCells": [cell]}]}, KIND, 20000)
-    assert (cells, not wrong) == ((3, True) if fits else (0, False))
+    assert cells == (3 if fits else 0)
+    assert bool(wrong) is not fits
 
 
 @pytest.mark.parametrize(

@@ -101,7 +101,8 @@ def test_a_negative_number_is_rejected(name):
 
 def test_a_concurrency_above_what_the_default_image_accepts_is_used_with_a_warning():
     result, (warning,) = plan(concurrency=100)
-    assert (result["concurrency"], "at most 50" in warning) == (100, True)
+    assert result["concurrency"] == 100
+    assert "at most 50" in warning
 
 
 def test_more_namenodes_than_api_slots_are_reported_and_the_advice_works():

@@ -107,7 +107,8 @@ def test_an_api_outside_the_selected_subnet_is_named(subnet, is_ready, is_instal
 def test_public_node_addresses_are_named():
     assert list(exposure([with_address(node(1), "Hostname", "node1")])) == []
     (warning,) = exposure([node(1), with_address(node(2), "ExternalIP", "128.110.0.2")])
-    assert ("node1" in warning, "node2 (128.110.0.2)" in warning) == (False, True)
+    assert "node1" not in warning
+    assert "node2 (128.110.0.2)" in warning
 
 
 def plan(*nodes, **arguments):

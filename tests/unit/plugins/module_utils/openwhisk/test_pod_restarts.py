@@ -37,7 +37,8 @@ def test_the_oldest_invokers_token_is_reported_before_it_expires(server, days, w
     states = [{"waiting": {}}, *({"running": {"startedAt": start}} for start in starts)]
     pods = [{"metadata": {}, "status": {"containerStatuses": [{"state": state}]}} for state in states]
     problem = token_problem(SimpleNamespace(server=server, name="owdev", select=lambda *_: pods))
-    assert (words in problem, bool(problem)) == (True, bool(words))
+    assert words in problem
+    assert bool(problem) == bool(words)
 
 
 def test_old_invokers_are_restarted_after_controllers_and_schedulers():

@@ -151,10 +151,10 @@ def test_without_a_default_class_every_claim_gets_a_directory_of_one_node(tmp_pa
 )
 def test_a_storage_class_comes_before_a_node(objects, changes, expected):
     plan = plan_of(Cluster(**objects), **changes)
-    assert (plan["problems"], bool(plan["place"]), bool(plan["objects"]), "volumes" in plan["record"]) == (
-        [],
-        *[expected] * 3,
-    )
+    assert plan["problems"] == []
+    assert bool(plan["place"]) is expected
+    assert bool(plan["objects"]) is expected
+    assert ("volumes" in plan["record"]) is expected
 
 
 def test_the_volumes_stay_when_the_cluster_changes():
@@ -175,7 +175,8 @@ def test_an_unsuitable_node_gets_no_volumes(larger):
 def test_only_the_taint_of_a_core_node_is_tolerated(value, is_usable):
     tainted = node(1) | {"spec": {"taints": [{"key": "openwhisk-role", "value": value, "effect": "NoSchedule"}]}}
     plan = plan_of(Cluster([tainted]))
-    assert (bool(plan["place"]), not plan["problems"]) == (is_usable, is_usable)
+    assert bool(plan["place"]) == is_usable
+    assert (not plan["problems"]) == is_usable
 
 
 def test_a_node_that_has_left_is_named_with_its_volumes():
@@ -306,11 +307,9 @@ def test_the_volumes_of_an_unreachable_node_are_named_and_stay_recorded(stored, 
     cluster, record, directory = stored
     cluster.objects[NODES] = nodes
     result = remove(cluster, record)
-    assert (result.volumes, directory.name in str(result.remaining), directory.exists()) == (
-        record["volumes"],
-        True,
-        True,
-    )
+    assert result.volumes == record["volumes"]
+    assert directory.name in str(result.remaining)
+    assert directory.exists()
 
 
 @pytest.mark.parametrize("check_mode", [True, False])

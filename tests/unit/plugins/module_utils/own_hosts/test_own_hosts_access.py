@@ -92,5 +92,7 @@ def test_the_first_inspection_names_the_remedy_for_each_host(tmp_path):
     inventory = {"all": {"vars": shared, "hosts": hosts}, **{name: {"hosts": one} for name, one in groups.items()}}
     (tmp_path / "hosts.json").write_text(json.dumps(inventory), encoding="utf-8")
     code, output = play("site.yml", tmp_path / "hosts.json", "--check", ANSIBLE_BECOME_ALLOW_SAME_USER="true")
-    assert (code, "pass -K" in output, "ansible_python_interpreter" in output) == (2, True, True), output
+    assert code == 2, output
+    assert "pass -K" in output, output
+    assert "ansible_python_interpreter" in output, output
     assert not (tmp_path / "state").exists()

@@ -63,10 +63,8 @@ def test_a_marked_host_that_the_record_has_lost_keeps_its_data(deployed, tier):
 def test_no_message_advises_moving_data_away_from_a_marked_host(deployed):
     found = running("a", "ndb_datanode", own_units=[], ports=[])
     problems = list(plan_of(GROUPS | {"ndb_datanode": ["a", "b", "c"]}, deployed, a=found).problems())
-    assert ("/data/ndb" in problems[0], [one for one in problems if "away" in one or "did not write" in one]) == (
-        True,
-        [],
-    )
+    assert "/data/ndb" in problems[0]
+    assert [one for one in problems if "away" in one or "did not write" in one] == []
 
 
 def test_hosts_that_swap_their_names_keep_their_ids(deployed):
@@ -96,7 +94,10 @@ def test_other_machines_replace_those_that_are_confirmed_to_be_gone(deployed):
 
 def test_new_machines_get_another_mark_and_a_host_that_stays_gets_it_too(deployed):
     plan = plan_of(GROUPS | {"client_hopsfs": ["d"]}, deployed, options={"confirms_new_hosts": True}, **OTHERS)
-    assert (list(plan.problems()), plan.owner != MARK, plan.origin, plan.to_mark) == ([], True, deployed.id, [*"abcd"])
+    assert list(plan.problems()) == []
+    assert plan.owner != MARK
+    assert plan.origin == deployed.id
+    assert plan.to_mark == [*"abcd"]
 
 
 def test_machines_with_the_recorded_addresses_and_keys_need_the_mark_unless_a_teardown_has_removed_it(deployed):

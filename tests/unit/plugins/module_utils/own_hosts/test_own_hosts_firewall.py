@@ -116,7 +116,8 @@ def test_only_the_deployments_servers_depend_on_the_firewall():
     left = inspected("d", own_units=["hopsfs-namenode.service", units.FIREWALL_UNIT, units.CHECK_UNIT])
     servers = firewall_plan(plan_of(WITH_A_CLIENT, d=left))["servers"]
     assert servers["a"] == ["ndb-mgmd.service", "ndb-sql.service", "zookeeper-exporter.service", "zookeeper.service"]
-    assert ("ndb-datanode.service" in servers["b"], servers["d"]) == (True, ["hopsfs-namenode.service"])
+    assert "ndb-datanode.service" in servers["b"]
+    assert servers["d"] == ["hopsfs-namenode.service"]
 
 
 def test_a_host_is_admitted_at_its_cluster_address_and_that_of_its_default_route():
@@ -293,7 +294,8 @@ def test_drift_names_what_the_table_lacks(machine):
     assert list(machine.host.drift(GIVEN, True)) == []
     assert "lambdafs_firewall" in next(machine.host.drift(GIVEN, False))
     members, ports = machine.host.drift(Table({"kubernetes": ["10.42.0.0/23"], "tcp_ports": ["2181", "1186"]}), True)
-    assert ("10.42.0.0/23" in members, "ports 1186 open" in ports) == (True, True)
+    assert "10.42.0.0/23" in members
+    assert "ports 1186 open" in ports
 
 
 def test_refused_addresses_are_named_unless_they_are_members_by_now(machine):

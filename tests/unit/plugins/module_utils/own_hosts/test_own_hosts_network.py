@@ -32,7 +32,8 @@ def hosts(**others):
 
 def test_a_first_run_on_public_addresses_beside_a_lan_needs_a_setting():
     (problem,) = plan_of(**hosts()).problems()
-    assert ("lambdafs_subnet to 10.0.0.0/24" in problem, "172.17" in problem) == (True, False)
+    assert "lambdafs_subnet to 10.0.0.0/24" in problem
+    assert "172.17" not in problem
 
 
 @pytest.mark.parametrize(
@@ -67,7 +68,8 @@ def test_a_host_with_only_ipv6_needs_an_ipv4_address_whatever_the_settings(optio
     found = inspected("b", addresses=[], networks=[], likely_addresses=["2001:db8::2"])
     (problem,) = plan_of(options=options, given={"b": given}, b=found).problems()
     assert problem.startswith("b has no IPv4 address")
-    assert ("private_ip_address" in problem, "lambdafs_subnet" in problem) == (False, False)
+    assert "private_ip_address" not in problem
+    assert "lambdafs_subnet" not in problem
 
 
 def test_hosts_that_select_their_bridges_address_are_not_taken_for_one_machine():
@@ -156,7 +158,8 @@ def test_a_blocked_port_is_named(is_refused, listened, is_blocked):
 
 def test_a_refusal_after_the_listener_has_expired_is_no_proof():
     (problem,) = problems_of_a_failure(True, [2181], [])
-    assert ("--forks" in problem, "lambdafs_subnet" in problem) == (True, False)
+    assert "--forks" in problem
+    assert "lambdafs_subnet" not in problem
 
 
 def test_a_test_that_could_not_run_is_no_proof():

@@ -137,5 +137,6 @@ def test_the_playbook_binds_no_state_directory_to_hosts_that_are_down(tmp_path):
     inventory = write_inventory(tmp_path, GROUPS, unreachable=["a", "b", "c"])
     given = "lambdafs_cloud=none confirm_lost_state=lambdafs"
     code, output = play("playbooks/restore.yml", inventory, "--tags", "state", "-e", given)
-    assert (code != 0, "a, b, c could not be inspected" in output) == (True, True), output
+    assert code != 0, output
+    assert "a, b, c could not be inspected" in output, output
     assert list(tmp_path.glob("state/*/*.json")) == []

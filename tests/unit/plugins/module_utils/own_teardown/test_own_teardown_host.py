@@ -237,7 +237,8 @@ def test_a_run_finishes_one_that_was_interrupted_after_any_deletion(machine, mon
         except KeyboardInterrupt:
             continue
     files = [{path for path in one.paths() if (one.root / path).is_file()} for one in (machine, undisturbed)]
-    assert (files[0], runs > 20) == (files[1], True)
+    assert files[0] == files[1]
+    assert runs > 20
 
 
 def test_a_half_installed_host_is_cleaned(machine):
@@ -366,7 +367,8 @@ def test_the_users_link_to_another_disk_stays_and_what_is_ours_there_goes(machin
     (machine.root / name).symlink_to(machine.root / "big")
     machine.deploy(has_record=has_record)
     machine.tear_down()
-    assert ((machine.root / name).is_symlink(), list((machine.root / "big").glob("*"))) == (True, [])
+    assert (machine.root / name).is_symlink()
+    assert list((machine.root / "big").glob("*")) == []
 
 
 @pytest.mark.parametrize("name", ["data/ndb", "var/lib/ndb-sql/data", HADOOP, "etc/needrestart", "usr/local"])
@@ -374,7 +376,8 @@ def test_what_the_user_has_moved_keeps_its_link_and_is_named(machine, name):
     machine.deploy()
     (machine.root / name).rename(machine.root / "big")
     (machine.root / name).symlink_to(machine.root / "big")
-    assert (stays(machine.tear_down(), name), (machine.root / name).is_symlink()) == (True, True)
+    assert stays(machine.tear_down(), name)
+    assert (machine.root / name).is_symlink()
     assert list(machine.root.rglob("ndb-config.properties")) == []
 
 
@@ -410,7 +413,8 @@ def test_the_users_unit_in_place_of_ours_stays(machine):
     machine.mark()
     machine.install(unit)
     machine.create(unit, text="[Service]\nExecStart=/usr/bin/zkServer.sh\n")
-    assert (stays(machine.tear_down(), "zookeeper.service"), unit in machine.paths()) == (True, True)
+    assert stays(machine.tear_down(), "zookeeper.service")
+    assert unit in machine.paths()
 
 
 @pytest.mark.parametrize("has_record", [True, False])
@@ -418,7 +422,8 @@ def test_a_dump_in_a_database_and_a_copy_of_ours_stay(machine, has_record):
     machine.deploy(has_record=has_record)
     theirs = {f"var/lib/ndb-sql/data/{name}" for name in ("results/runs.sql", "sys.bak/sys_config.ibd")}
     machine.create(*theirs)
-    assert (stays(machine.tear_down(), *theirs), machine.paths() >= theirs) == (True, True)
+    assert stays(machine.tear_down(), *theirs)
+    assert machine.paths() >= theirs
 
 
 def test_the_password_goes_from_a_hadoop_that_an_earlier_teardown_has_left(machine):
@@ -460,7 +465,8 @@ def test_a_foreign_zookeeper_stays(machine):
     machine.running.add("zookeeper.service")
     theirs = {path for path in machine.paths() if "zookeeper" in path}
     assert stays(machine.tear_down(), "zookeeper.service")
-    assert (machine.paths() >= theirs, machine.running) == (True, {"zookeeper.service"})
+    assert machine.paths() >= theirs
+    assert machine.running == {"zookeeper.service"}
 
 
 @pytest.mark.parametrize("is_empty", [True, False])
@@ -591,7 +597,8 @@ def test_the_basic_test_goes_only_if_it_is_the_installed_one(machine, proof, tex
     if is_recorded := proof == "the host's record":
         remember_checksum(machine.root / jar, checksum, machine.root)
     result = machine.tear_down(checksums=[] if is_recorded else [checksum])
-    assert (jar in machine.paths(), stays(result, jar)) == (text != "ours",) * 2
+    assert (jar in machine.paths()) == (text != "ours")
+    assert stays(result, jar) == (text != "ours")
 
 
 def test_a_basic_test_that_a_teardown_has_kept_is_the_users_in_the_next_deployment(machine):

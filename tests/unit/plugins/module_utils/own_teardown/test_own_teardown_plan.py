@@ -52,13 +52,15 @@ def test_the_deployments_own_inventory_deletes_everything(plan, deployed):
 
 def test_a_reinstalled_host_is_named_and_not_changed(plan, deployed):
     found = plan(deployed, d=inspected("d"))
-    assert (found["deleted"], any(line.startswith("d:") for line in found["staying"])) == (EVERYTHING - {"d"}, True)
+    assert found["deleted"] == EVERYTHING - {"d"}
+    assert any(line.startswith("d:") for line in found["staying"])
 
 
 @pytest.mark.parametrize("situation", [{"d": DOWN}, {"groups": GROUPS}], ids=["down", "commented out"])
 def test_the_state_stays_for_a_recorded_host_until_it_is_torn_down_or_declared_lost(plan, deployed, situation):
     first = plan(deployed, **situation)
-    assert (first["deleted"], "confirm_lost_hosts=d" in first["unfinished"][0]) == (EVERYTHING - {"d", "state"}, True)
+    assert first["deleted"] == EVERYTHING - {"d", "state"}
+    assert "confirm_lost_hosts=d" in first["unfinished"][0]
     begun, cleaned = replace(deployed, is_being_removed=True), {name: inspected(name) for name in "abc"}
     assert plan(begun, **cleaned)["deleted"] == {"d", "Kubernetes", "state"}
     assert plan(begun, lost=["d"], **cleaned | situation)["deleted"] == {"Kubernetes", "state"}
@@ -79,7 +81,8 @@ def test_the_state_is_deleted_only_if_the_plan_says_so(plan, deployed):
 
 def test_the_state_stays_for_openwhisk_unless_its_cluster_is_declared_gone(plan, deployed):
     found = plan(deployed, has_kubeconfig=False)
-    assert (found["deleted"], "lambdafs_kubeconfig" in found["unfinished"][0]) == (set("abcd"), True)
+    assert found["deleted"] == set("abcd")
+    assert "lambdafs_kubeconfig" in found["unfinished"][0]
     assert plan(deployed, has_kubeconfig=False, given=["lambdafs_eks"])["deleted"] == {*"abcd", "state"}
 
 

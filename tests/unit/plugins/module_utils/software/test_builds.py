@@ -108,7 +108,8 @@ def test_an_experiment_needs_the_client_that_it_expects(old, key):
     leader = build(old, item="leader")
     assert client_problems([leader], leader) == []
     (problem,) = client_problems([leader, leader | {"item": "follower", key: "ff"}], leader | {key: "ff"})
-    assert ("leader" in problem, "follower" in problem) == (True, False)
+    assert "leader" in problem
+    assert "follower" not in problem
 
 
 def test_a_library_changes_with_its_classes_but_not_with_a_rebuild(tmp_path):

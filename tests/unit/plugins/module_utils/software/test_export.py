@@ -62,7 +62,8 @@ def test_the_archives_have_the_software_and_no_secret_log_or_result(driver, tmp_
     assert set(packed(driver, tmp_path)) < set(bundle.NAMES)
     hadoop = files(tmp_path / "hadoop-lambdafs.tar.gz")
     assert hadoop["hadoop/etc/hadoop/ndb-config.properties"] == "mysqlserver.password=\nsession.pool.size=4\n"
-    assert (len(hadoop), "hunter2" in str(hadoop)) == (3, False)
+    assert len(hadoop) == 3
+    assert "hunter2" not in str(hadoop)
     assert files(tmp_path / "jdk-lambdafs.tar.gz") == {"jdk/bin/java": "", "jdk/java.security": "linked"}
     assert files(tmp_path / "ndb-client-lambdafs.tar.gz") == {"ndb-client/lib/libndbclient.so": "library"}
     assert files(tmp_path / "benchmark-lambdafs.tar.gz") == {"benchmark/target/utility.jar": ""}

@@ -136,7 +136,9 @@ def test_deploying_the_same_software_again_discards_the_jar(jar, tmp_path, is_bu
     first, tags = register(jar, changed_tags(B if is_bundled else {}, {}), **named)
     assert register("", tags, deploys_bundle=True)[0]["path"] == first["path"] != ""
     found, after = register("", tags, **named)
-    assert (found["path"], found["checksum"], JAR in decode(after)) == ("", "", False)
+    assert found["path"] == ""
+    assert found["checksum"] == ""
+    assert JAR not in decode(after)
     assert (found["is_discarded"], found["known_tags"]) == (True, tags), "the role needs both to update the record"
 
 

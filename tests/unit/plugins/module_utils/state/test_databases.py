@@ -181,5 +181,6 @@ def test_the_role_records_a_new_deployment_and_rejects_a_run_that_ignores_the_re
     assert code == 0, output
     (state / "hosts.json").touch()
     code, output = play(playbook, inventory)
-    assert (code, f"{HOPSFS} b, expected {USUAL}" in output) == (2, True), output
+    assert code == 2, output
+    assert f"{HOPSFS} b, expected {USUAL}" in output, output
     assert recorded_databases(json.loads((state / "records.json").read_bytes())) == pair(USUAL, "b")

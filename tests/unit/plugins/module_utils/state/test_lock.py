@@ -185,7 +185,8 @@ def test_a_run_that_loses_its_lock_ends(tmp_path: Path) -> None:
         code, output = play(tmp_path / "play.yml", write_inventory(tmp_path, {}), **aws)
     finally:
         server.stop()
-    assert (code, "WENT ON" in output) == (-signal.SIGTERM, False), output
+    assert code == -signal.SIGTERM, output
+    assert "WENT ON" not in output, output
     assert "This run lost the deployment's lock and is terminated: another run has taken it" in output
 
 

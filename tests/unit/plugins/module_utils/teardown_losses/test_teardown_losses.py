@@ -93,7 +93,8 @@ def test_results_on_a_driver_need_a_confirmation_only_where_they_are_deleted(tmp
     (tmp_path / "home/ubuntu" / KEPT_RESULTS / "benchmarks/reads").mkdir(parents=True)
     found = HEALTHY | {"driver": BLANK | inspect_host(Host(str, tmp_path))}
     (line,) = on_aws(found)["lines"]
-    assert ("benchmarks/reads" in line, advised(on_aws(found))) == (True, f"driver:{KEPT_RESULTS}")
+    assert "benchmarks/reads" in line
+    assert advised(on_aws(found)) == f"driver:{KEPT_RESULTS}"
     assert on_own_machines(found)["lines"] == []
 
 

@@ -144,7 +144,8 @@ def test_the_restore_of_an_earlier_release_has_no_tag_and_is_found():
 @pytest.mark.parametrize("note", ["", "{}", "any text", "7"])
 def test_a_marker_without_a_backup_gives_the_newest(note):
     problem = planned("scale", evidence(answer=RESTORING | {"note": note}))["refusal"]
-    assert (advice(problem), "newest" in problem) == (("restore", {"confirm_restore": "c"}), True)
+    assert advice(problem) == ("restore", {"confirm_restore": "c"})
+    assert "newest" in problem
 
 
 @pytest.mark.parametrize("answer", [RESTORING | {"note": None}, CLEAN | {"serves": False}, {"problem": "timed out"}])
@@ -201,7 +202,8 @@ def test_some_playbooks_turn_the_cache_off_at_their_second_check(run, before):
 
 def test_a_complete_site_turns_the_cache_off_by_its_own_steps():
     found = planned("site", evidence("cache"), "second")
-    assert (found["caches_to_turn_off"], "lambdafs_cache" in found["finished_by_site"]["experiment"]) == ([], True)
+    assert found["caches_to_turn_off"] == []
+    assert "lambdafs_cache" in found["finished_by_site"]["experiment"]
 
 
 @pytest.mark.parametrize(
@@ -209,7 +211,8 @@ def test_a_complete_site_turns_the_cache_off_by_its_own_steps():
 )
 def test_a_run_that_may_not_restart_the_namenodes_names_the_cache(run, is_refused):
     found = plan(Run(run, may_restart=run in ("status", "verify")), evidence("experiment", "cache"), {}, command)
-    assert (found["caches_to_turn_off"], bool(found["refusal"])) == ([], is_refused)
+    assert found["caches_to_turn_off"] == []
+    assert bool(found["refusal"]) == is_refused
     assert "λFS's NameNodes" in found["notice"]
     assert advice(found["notice"]) == ("experiment", {"experiment_file": "my.yml"})
 
@@ -240,7 +243,8 @@ def test_only_the_vms_that_an_experiment_has_added_are_reported(clients, expecte
 @pytest.mark.parametrize(("file", "continues"), [("my.yml", True), ("./my.yml", True), ("other.yml", False)])
 def test_only_the_same_experiment_claims_to_continue(file, continues):
     notice = planned("experiment", evidence("experiment"), experiment_file=file)["notice"]
-    assert ("continues" in notice, "abandons my.yml" in notice) == (continues, not continues)
+    assert ("continues" in notice) == continues
+    assert ("abandons my.yml" in notice) == (not continues)
 
 
 def test_the_advice_lacks_the_variables_of_the_refused_benchmark():
@@ -269,11 +273,9 @@ def test_only_a_run_that_installs_servers_continues_an_upgrade(run, parts):
 def test_a_hidden_setting_is_reported_but_not_given():
     tags = tags_to_start({}, "upgrade", ["ndb"], {"ndb_common_archive": "x" * 257})
     problem = planned("site", evidence(tags=tags))["refusal"]
-    assert (advice(problem), "add ndb_common_archive" in problem, HIDDEN in problem) == (
-        ("upgrade ndb", {}),
-        True,
-        False,
-    )
+    assert advice(problem) == ("upgrade ndb", {})
+    assert "add ndb_common_archive" in problem
+    assert HIDDEN not in problem
 
 
 class Deployment:

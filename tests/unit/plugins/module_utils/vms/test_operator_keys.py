@@ -57,7 +57,8 @@ def test_the_same_keys_in_any_form(value):
 )
 def test_anything_else_is_rejected_without_quoting_it(line):
     (problem,) = operator_key_problems([ANN, line], ANN)
-    assert ("line 2 " in problem, "secret" in problem) == (True, False)
+    assert "line 2 " in problem
+    assert "secret" not in problem
 
 
 def test_a_list_without_the_own_key_is_rejected():

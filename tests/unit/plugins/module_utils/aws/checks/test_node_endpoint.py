@@ -83,12 +83,14 @@ def test_the_deployments_own_nat_gateway_can_be_admitted(aws):
 def test_an_existing_vpc_is_checked_by_its_id_and_by_its_name(aws):
     for given in ({"vpc_id": aws.networks["own_dns"].vpc}, {"vpc_name": "own_dns"}):
         (problem,), _warnings = examined(aws, [OFFICE], **given)
-        assert ("10.9.0.53" in problem, "add AmazonProvidedDNS" in problem) == (True, True)
+        assert "10.9.0.53" in problem
+        assert "add AmazonProvidedDNS" in problem
 
 
 def test_addresses_that_only_the_networks_owner_knows_cause_a_warning(aws):
     problems, (warning,) = examined(aws, [OFFICE], "firewalled")
-    assert (problems, "lambdafs_eks_endpoint_cidrs" in warning) == ([], True)
+    assert problems == []
+    assert "lambdafs_eks_endpoint_cidrs" in warning
 
 
 @pytest.mark.parametrize(

@@ -186,7 +186,8 @@ def test_a_deregistered_ami_fails_only_a_launch(name: str, component: str, state
     wanted = replace(WANTED, tiers=[Tier(name, 2, "r5.large", "ami-gone")])
     report, _account = examined(instances, OFFERS + OTHERS, quotas=1, wanted=wanted)
     (line,) = report.problems + report.warnings
-    assert ("ami-gone" in line, len(report.problems)) == (True, problems)
+    assert "ami-gone" in line
+    assert len(report.problems) == problems
     assert report.launching == [name] * problems
 
 

@@ -53,7 +53,8 @@ def test_each_quota_counts_only_its_own_instances():
     assert examined(others, {ON_DEMAND: 4, SPOT: 6}, servers=1).problems == []
     short = examined(others, {ON_DEMAND: 4, SPOT: 5}, servers=1)
     assert short.problems == [short.vcpu_quota]
-    assert (f"{SPOT} --desired-value 6" in short.vcpu_quota, ON_DEMAND in short.vcpu_quota) == (True, False)
+    assert f"{SPOT} --desired-value 6" in short.vcpu_quota
+    assert ON_DEMAND not in short.vcpu_quota
 
 
 def test_running_spot_instances_need_no_quota_request():

@@ -29,7 +29,8 @@ def test_the_settings(ids, connection, names):
 def test_a_public_load_balancer_is_rejected_and_unused_settings_are_named():
     assert given_setting_messages({"eks_openwhisk_internal": True}) == ([], [])
     (problem,), (warning,) = given_setting_messages({"eks_openwhisk_internal": "no", "lambdafs_nat_gateway": True})
-    assert ("eks_openwhisk_internal" in problem, "lambdafs_nat_gateway" in warning) == (True, True)
+    assert "eks_openwhisk_internal" in problem
+    assert "lambdafs_nat_gateway" in warning
 
 
 @pytest.mark.parametrize(

@@ -130,7 +130,8 @@ def test_another_type_or_image_is_reported_and_kept() -> None:
 def test_a_type_of_another_architecture_is_rejected() -> None:
     arm = tier(count=1, images=[{"id": "ami-1", "root_device_name": "/dev/sda1", "architecture": "arm64"}])
     found = plan([arm], [vm(0, instance_type="t3.small", architecture="x86_64")])
-    assert ("cannot boot its x86_64 image" in found["problems"][0], found["resize"]) == (True, [])
+    assert "cannot boot its x86_64 image" in found["problems"][0]
+    assert found["resize"] == []
 
 
 def test_shrinking_retires_the_highest_indices() -> None:

@@ -137,7 +137,8 @@ def test_without_a_nat_gateway_only_the_default_route_is_removed():
 def test_a_foreign_default_route_is_not_replaced():
     tables = {"route_tables": [PUBLIC, PRIVATE | {"routes": [LOCAL, peered("0.0.0.0/0")]}]}
     (problem,) = plan(tables)["problems"]
-    assert ("pcx-1" in problem, "lambdafs_nat_gateway" in problem) == (True, True)
+    assert "pcx-1" in problem
+    assert "lambdafs_nat_gateway" in problem
     without = plan(tables, nat_gateway=False)
     assert (without["problems"], without["private"]["is_current"]) == ([], True)
 
@@ -192,7 +193,8 @@ def test_an_external_vpc_never_gets_an_internet_gateway(vpc_id):
     connected, private = (plan(EMPTY, [EXTERNAL], vpc_id=vpc_id, vpc_gateways=ids) for ids in (["igw-2"], []))
     assert (connected["internet_gateway"], connected["problems"]) == ({"id": "igw-2", "is_current": True}, [])
     (problem,) = private["problems"]
-    assert (private["internet_gateway"]["is_current"], "lambdafs_subnet_ids" in problem) == (True, True)
+    assert private["internet_gateway"]["is_current"] is True
+    assert "lambdafs_subnet_ids" in problem
 
 
 def test_the_vpc_of_another_deployment_is_not_selected_by_name():

@@ -106,7 +106,8 @@ def test_a_given_setting_wins_and_another_size_replaces_only_its_own_defaults():
         remembered(stored, default), ["lambdafs_zookeeper_count"], "paper"
     )
     resized = remembered_settings(remembered(stored, default), ["lambdafs_size"], "paper")
-    assert (resized["lambdafs_zookeeper_count"], "lambdafs_zookeeper_instance_type" in resized) == (5, False)
+    assert resized["lambdafs_zookeeper_count"] == 5
+    assert "lambdafs_zookeeper_instance_type" not in resized
 
 
 @seed(30)

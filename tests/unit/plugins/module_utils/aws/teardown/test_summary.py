@@ -8,7 +8,8 @@ IDENTITY = {"text": "cluster ours", "directory": "/state", "was_seen": True}
 def test_an_empty_deployment_has_no_batches_and_names_the_record():
     found = teardown_plan({"plan": [], "stages": [], "untagged_addresses": []}, IDENTITY, 60)
     assert (found["batches"], found["has_eks"]) == ([], False)
-    assert ("cluster ours" in found["overview"][0], "/state" in found["overview"][1]) == (True, True)
+    assert "cluster ours" in found["overview"][0]
+    assert "/state" in found["overview"][1]
 
 
 def test_slow_stages_are_a_batch_of_their_own():
