@@ -47,7 +47,8 @@ def leftovers(site: Site) -> str:
 
 def test_the_next_backup_cleans_up_after_a_killed_run_and_a_drill(site: Site) -> None:
     play_with_fault(site, STORING, killed, BACKUP)
-    assert (stored(site), "ndb-backup-" in leftovers(site)) == ([], True)
+    assert stored(site) == []
+    assert "ndb-backup-" in leftovers(site)
     for name in (mark_of(f"drill_{DATABASE}"), f"drill_{DATABASE}"):
         sql(site, f"CREATE DATABASE {name}")
     sql(site, f"CREATE TABLE drill_{DATABASE}.t (id INT PRIMARY KEY) ENGINE=NDB")
@@ -182,7 +183,8 @@ def test_an_interrupted_scale_out_under_load_loses_no_acknowledged_row(grown: Si
         grown.shell(
             "ansible-playbook site.yml -e lambdafs_ndb_datanode_count=8", "-e", "lambdafs_ndb_datanode_count=4"
         ).succeeded()
-    assert (writer.count() > 100, writer.lost()) == (True, 0)
+    assert writer.count() > 100
+    assert writer.lost() == 0
     assert [len(nodes) for nodes in grown.report()["ndb"]["node_groups"].values()] == [2, 2]
     unmoved = (
         "SELECT fq_name FROM ndbinfo.memory_per_fragment WHERE type = 'User table' "

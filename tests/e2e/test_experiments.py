@@ -114,14 +114,18 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platf
     assert millicpus() == ["500"]
     done = manifests(site, "cpu")
     (unfinished,) = site.report()["unfinished"]
-    assert ("λFS" in unfinished["state"], "VM" in unfinished["state"]) == (True, False)
+    assert "λFS" in unfinished["state"]
+    assert "VM" not in unfinished["state"]
     site.play("playbooks/verify.yml").rejected("λFS", "experiment_file=cpu.yml")
     site.play("playbooks/scale.yml", "--check").succeeded()
     assert caches(platform) == (True, True)
     refusal = site.play("playbooks/benchmark.yml", "-e", "benchmark_name=write").failed("experiment_file=cpu.yml")
-    assert (caches(platform), "benchmark_name" in refusal.errors, millicpus()) == ((False, False), False, ["1000"])
+    assert caches(platform) == (False, False)
+    assert "benchmark_name" not in refusal.errors
+    assert millicpus() == ["1000"]
     site.play(EXPERIMENT, *wanted).succeeded()
-    assert (manifests(site, "cpu").items() > done.items(), len(manifests(site, "cpu"))) == (True, len(done) + 1)
+    assert manifests(site, "cpu").items() > done.items()
+    assert len(manifests(site, "cpu")) == len(done) + 1
     assert millicpus() == ["1000"]
     assert [row["axis_value"] for row in table(site, "cpu")] == ["500", "1500"]
 
@@ -242,7 +246,9 @@ def test_a_series_whose_driver_drops_out_with_a_terminated_client_continues(site
     arguments = (*wanted, "-e", "lambdafs_ssh_timeout=20")
     result = play_with_fault(site, Task("Record the start time"), terminate, EXPERIMENT, *arguments).succeeded()
     assert re.search(rf"{HOPSFS_DRIVER} +:.*unreachable=1", result.output)
-    assert (len(table(site, "lost")), group_sizes(site), "$" in result.cost_report) == (1, [0, 0, 0], False)
+    assert len(table(site, "lost")) == 1
+    assert group_sizes(site) == [0, 0, 0]
+    assert "$" not in result.cost_report
 
 
 @pytest.mark.parametrize(

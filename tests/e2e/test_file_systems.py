@@ -117,7 +117,8 @@ def test_an_existing_configuration_of_the_basic_test_gets_the_drivers_properties
 def test_restarting_one_tier_does_not_depend_on_the_others(site, command):
     planned = site.shell(command, "--check").succeeded()
     host = "ndb-datanode-type1-0" if command.endswith("ndb") else "localhost"
-    assert (planned.changed[host] > 0, planned.changed[ZOOKEEPER]) == (True, 0)
+    assert planned.changed[host] > 0
+    assert planned.changed[ZOOKEEPER] == 0
 
 
 def test_a_principal_without_access_is_reported_before_any_change(site):

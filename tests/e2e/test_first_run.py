@@ -79,7 +79,8 @@ def test_an_earlier_policy_is_rejected_only_for_its_invalid_arns(client: Any, ch
         problems, warnings = check_account(LIMITED_KEY)
     denied = [] if release == "0.1.0" else ["autoscaling:CreateOrUpdateTags"]
     assert re.findall(r"\b[a-z0-9]+:[A-Z]\w+", problems) == denied
-    assert ("iam_policy.yml" in problems, bool(problems)) == (bool(denied), bool(denied))
+    assert ("iam_policy.yml" in problems) == bool(denied)
+    assert bool(problems) == bool(denied)
     assert ("ec2:GetEbsDefaultKmsKeyId" in warnings) is (release != "0.3.0"), "0.3.0 added this permission"
     assert "iam:SimulatePrincipalPolicy" not in warnings
 
@@ -93,7 +94,9 @@ def test_a_missing_permission_is_rejected(
 ) -> None:
     with generated_policy(client("iam")), attached(client("iam"), managed(without=without)):
         problems, _warnings = check_account(LIMITED_KEY, **changes)
-    assert (named in problems, SKIP in problems, "eks:UpdateNodegroupConfig" in problems) == (True, True, False)
+    assert named in problems
+    assert SKIP in problems
+    assert "eks:UpdateNodegroupConfig" not in problems
 
 
 def test_the_policy_of_another_cluster_is_rejected(client: Any, check_account: Any) -> None:
@@ -108,7 +111,9 @@ OTHER_CONDITION = {"Effect": "Allow", "Action": "s3:*", "Resource": "*", "Condit
 def test_a_missing_boundary_is_rejected(client: Any, check_account: Any, more: list[dict[str, Any]]) -> None:
     with attached(client("iam"), managed(*more)):
         problems, warnings = check_account(LIMITED_KEY)
-    assert ("iam:CreateRole" in problems, BOUNDARY in problems, SKIP in problems) == (True, True, True)
+    assert "iam:CreateRole" in problems
+    assert BOUNDARY in problems
+    assert SKIP in problems
     assert warnings == ""
     assert check_account(ADMINISTRATOR) == ("", "")
 
@@ -117,7 +122,8 @@ def test_a_denial_that_may_depend_on_an_unknown_condition_is_a_warning(client: A
     by_team = {**OTHER_CONDITION, "Action": "ec2:CreateVpc", "Condition": {"Null": {"aws:RequestTag/Team": "false"}}}
     with generated_policy(client("iam")), attached(client("iam"), managed(by_team, without="ec2:CreateVpc")):
         problems, warnings = check_account(LIMITED_KEY)
-    assert (problems, "ec2:CreateVpc" in warnings) == ("", True)
+    assert problems == ""
+    assert "ec2:CreateVpc" in warnings
 
 
 def test_actions_that_the_simulator_rejects_together_are_still_checked(client: Any, check_account: Any) -> None:
@@ -126,7 +132,9 @@ def test_actions_that_the_simulator_rejects_together_are_still_checked(client: A
     with generated_policy(client("iam")):
         assert check_account(ADMINISTRATOR, policy=policy) == ("", "")
         problems, warnings = check_account(LIMITED_KEY, policy=policy)
-    assert ("iam:NewAction" in problems, "iam:TagRole" in problems, warnings) == (True, False, "")
+    assert "iam:NewAction" in problems
+    assert "iam:TagRole" not in problems
+    assert warnings == ""
 
 
 def default_key(client: Any, *principals: str) -> str:
@@ -147,7 +155,9 @@ def test_a_default_key_that_auto_scaling_cannot_use_is_rejected(client: Any, che
     operations = ["CreateGrant", "Decrypt", "DescribeKey", "GenerateDataKeyWithoutPlaintext", "ReEncryptFrom"]
     client("kms").create_grant(KeyId=key, GranteePrincipal=AUTO_SCALING, Operations=operations)
     problems, warnings = check_account(ADMINISTRATOR)
-    assert (problems, key in warnings, "kms:CreateGrant" in warnings) == ("", True, True)
+    assert problems == ""
+    assert key in warnings
+    assert "kms:CreateGrant" in warnings
 
 
 def test_the_operator_needs_access_to_the_default_key(client: Any, check_account: Any) -> None:

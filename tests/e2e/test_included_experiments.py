@@ -88,7 +88,8 @@ def test_experiment_runs(site, name):
 
 def test_clients_trial_is_checked_run_and_plotted_with_others(site):
     site.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=clients-trial --check").succeeded()
-    assert (results(site, "clients-trial").exists(), group_sizes(site)) == (False, [0, 0, 0])
+    assert not results(site, "clients-trial").exists()
+    assert group_sizes(site) == [0, 0, 0]
     content = scale_down(site, "clients-trial")
     site.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=clients-trial").succeeded()
     assert_complete(site, "clients-trial", content)

@@ -40,7 +40,8 @@ def test_a_new_control_node_takes_a_backup_and_tears_down(own_deployment):
     result = user.shell(
         "ansible-playbook -i inventory/own playbooks/restore.yml --tags state -e confirm_lost_state=lambdafs", "-vvv"
     ).succeeded()
-    assert (result.changed_hosts.keys(), lost[0].decode().strip() in result.output) == ({"localhost"}, False)
+    assert result.changed_hosts.keys() == {"localhost"}
+    assert lost[0].decode().strip() not in result.output
     assert [(user.state_dir / name).read_bytes() for name in SECRETS] == lost
     assert identity(read_record(user.state_dir), listed) == identity(record, listed)
 

@@ -125,7 +125,8 @@ def test_what_cannot_work_is_rejected_by_name(fresh, arguments, names):
 
 def test_a_command_without_an_inventory_does_not_reach_aws(fresh):
     result = fresh.shell("ansible-playbook site.yml")
-    assert (result.code, f"-i {INVENTORY} " in result.output) == (1, True)
+    assert result.code == 1
+    assert f"-i {INVENTORY} " in result.output
 
 
 def test_a_job_of_awx_that_would_lose_the_state_is_rejected(fresh):
@@ -345,7 +346,8 @@ def test_the_status_lists_the_hosts_and_a_refused_address_and_no_cost(user, stra
     stranger.served()
     result = user.shell("ansible-playbook -i inventory/own playbooks/status.yml").unchanged()
     refusals = result.of_task(Task("Warn about addresses that the firewall has refused"))
-    assert (stranger.address in refusals, "lambdafs_operator_cidrs" in refusals) == (True, True)
+    assert stranger.address in refusals
+    assert "lambdafs_operator_cidrs" in refusals
     page = result.of_task(Task("Print the deployment status"))
     assert [text for text in (*user.machines.addresses.values(), ":31001") if text not in page] == []
     assert "$" not in page
@@ -436,7 +438,8 @@ def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
     user.play("playbooks/teardown.yml").rejected("confirm_teardown")
     user.play(TEARDOWN).rejected(LOSSES)
     result = user.play("playbooks/teardown.yml --check --diff").succeeded()
-    assert ("lab.runs" in result.text, "runs.ibd" in result.text) == (True, False)
+    assert "lab.runs" in result.text
+    assert "runs.ibd" not in result.text
     (newest,) = (user.home / "lambdafs-backups/lambdafs").glob("before-restore-*")
     assert newest.name in result.text
     assert [path for path in ("/scratch/sql", "/data/zookeeper", "ndb-datanode") if path not in result.output] == []
@@ -544,7 +547,8 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
     podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
     regular = max((user.home / "lambdafs-backups/lambdafs").glob("2*"))  # a safety backup is newer
     user.play(f"playbooks/restore.yml -e confirm_restore=lambdafs -e backup_name={regular.name}").succeeded()
-    assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)
+    assert "/serverless" in root_entries(user, "node1")
+    assert "/serverful" in root_entries(user, "node2")
 
 
 def test_no_run_has_left_a_secret(user, recording):

@@ -248,7 +248,8 @@ def test_openwhisk_is_upgraded_to_a_chart_from_git_once(site: Site, tmp_path: Pa
     assert len(platform.revisions()) == len(before) + 1
     assert platform.versions() == actions
     again = site.play(UPGRADE, "--tags", "openwhisk", *settings).unchanged()
-    assert ("openwhisk-1.0.1" in again.text, commit[:12] in again.text) == (False, True)
+    assert "openwhisk-1.0.1" not in again.text
+    assert commit[:12] in again.text
 
 
 def test_the_zookeeper_of_upstreams_ami_is_upgraded_after_a_backup(site: Site, tmp_path: Path) -> None:

@@ -109,7 +109,8 @@ def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Pat
         url = f"http://127.0.0.1:{server.server_port}/"
         text = refused(site, "-e", '{"lambdafs_operator_cidrs": []}', "-e", f"lambdafs_operator_address_url={url}")
         server.shutdown()
-    assert (url in text, "lambdafs_operator_cidrs" in text) == (True, True)
+    assert url in text
+    assert "lambdafs_operator_cidrs" in text
 
 
 def test_no_inventory_for_the_vms_that_would_be_made(site: Site, tmp_path: Path) -> None:
@@ -117,7 +118,8 @@ def test_no_inventory_for_the_vms_that_would_be_made(site: Site, tmp_path: Path)
     nothing.write_text("all: {}\n", encoding="utf-8")
     key = f"lambdafs_ssh_private_key_file={site.key}"
     text = refused(site, "-i", str(nothing), "-e", key, "-e", "lambdafs_eks=false")
-    assert (str(nothing) in text, f"-i {site.checkout}/inventory/lambdafs.aws_ec2.yml" in text) == (True, True)
+    assert str(nothing) in text
+    assert f"-i {site.checkout}/inventory/lambdafs.aws_ec2.yml" in text
 
 
 def test_a_region_without_software_gives_one_error(site: Site) -> None:

@@ -98,7 +98,9 @@ def test_both_passwords_are_accepted_until_every_client_has_the_new_one(site: Si
     # The second check comes before the old password is discarded: a module that had started that would finish
     assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=Task("Plan the SQL node"))
     new = password_file(site).read_text(encoding="ascii")
-    assert (old != new, accepts_password(site, old), accepts_password(site, new)) == (True, True, True)
+    assert old != new
+    assert accepts_password(site, old)
+    assert accepts_password(site, new)
     site.shell("ansible-playbook playbooks/renew.yml").succeeded()
     assert password_file(site).read_text(encoding="ascii") == new
     assert (accepts_password(site, old), accepts_password(site, new)) == (False, True)

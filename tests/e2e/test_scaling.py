@@ -80,7 +80,8 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_their_own_file_system(site):
     assert set(scaled.changed) == {"localhost", DRIVER, HOPSFS_DRIVER, namenode}
     assert identities(running(site)) == others | {namenode}
     listed = on_driver(site, "hdfs dfs -mkdir /of-hopsfs && hdfs dfs -ls /", HOPSFS_DRIVER)
-    assert ("/of-hopsfs" in listed, "/kept" in listed) == (True, False)
+    assert "/of-hopsfs" in listed
+    assert "/kept" not in listed
 
 
 @pytest.mark.parametrize(("reader", "writer"), [(DRIVER, HOPSFS_DRIVER), (HOPSFS_DRIVER, DRIVER)])

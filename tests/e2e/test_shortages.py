@@ -72,7 +72,8 @@ def test_new_resources_that_listings_lack_are_not_taken_for_absent(run, client, 
     hosts = result.succeeded().output.partition("hosts: ")[2]
     instances = {component: one for one, component in running(account).items()}
     assert instances.keys() == {"ZooKeeperVM", "LambdaFSClientVM"}
-    assert (instances["LambdaFSClientVM"] in hosts, "zookeeper-0" in hosts) == (True, True)
+    assert instances["LambdaFSClientVM"] in hosts
+    assert "zookeeper-0" in hosts
     run(*ONE_VM, **PROVISION).unchanged()
 
 

@@ -229,9 +229,11 @@ def test_a_role_stays_whole_for_a_foreign_instance_and_the_plan_says_so(cloud, p
 
     assert len(cloud.iam.get_instance_profile(InstanceProfileName=profile)["InstanceProfile"]["Roles"]) == 1
     assert cloud.iam.list_role_policies(RoleName="ec2")["PolicyNames"] == ["read"]
-    assert (list(left), instance in left["iam_roles"]) == (["iam_roles"], True)
+    assert list(left) == ["iam_roles"]
+    assert instance in left["iam_roles"]
     assert [(one["id"], instance in one["text"]) for one in plan["kept"]] == [(role, True)]
-    assert (profile in plan["kept"][0]["text"], profile in left["iam_roles"]) == (True, True)
+    assert profile in plan["kept"][0]["text"]
+    assert profile in left["iam_roles"]
     assert [one["action"] for one in plan["plan"] if one["id"] == role] == ["keep"]
     assert {"name": "identities", "text": "keep 1 IAM role"} in plan["stages"]
 

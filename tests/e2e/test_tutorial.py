@@ -79,7 +79,8 @@ def test_the_shell_creates_lists_and_deletes_a_file(site):
 def test_an_experiment_of_the_paper_size_passes_its_check(site, name):
     checked = site.play(EXPERIMENT, "-e", f"experiment_file={name}", "--check").succeeded()
     assert re.search(rf"{name}\b.*\$\d", checked.of_task(Task("Report the remaining runs, duration and cost")), re.S)
-    assert (results(site, name).exists(), group_sizes(site)) == (False, [0, 0, 0])
+    assert not results(site, name).exists()
+    assert group_sizes(site) == [0, 0, 0]
 
 
 def test_a_stopped_sql_node_is_reported_and_started(site):

@@ -137,7 +137,9 @@ def added_tags(client):
 def test_an_earlier_policy_fails_only_a_change_that_it_forbids(sync, client, account):
     with attached(client("iam"), released_policy("0.3.0")):
         unchanged = sync(OLD)
-        assert (unchanged["changed"], "failed" in unchanged, len(unchanged["warnings"])) == (False, False, 1)
+        assert unchanged["changed"] is False
+        assert "failed" not in unchanged
+        assert len(unchanged["warnings"]) == 1
         assert "iam_policy.yml" in sync(NEW)["msg"]
     assert {tags["Grant"] for tags in ec2_tags(account).values()} == {"new"}
     assert "failed" not in sync(NEW)

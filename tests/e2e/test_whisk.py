@@ -259,7 +259,8 @@ def test_server_accepts_48_mib_of_code_and_no_more(whisk: Target) -> None:
 @fake_only
 def test_proxy_rejects_a_body_above_50_mib_with_an_html_page(whisk: Target) -> None:
     status, page, _ = whisk.request("PUT", whisk.path("large"), script_of(50 * MEBIBYTE))
-    assert (status, "<html>" in page) == (413, True)
+    assert status == 413
+    assert "<html>" in page
 
 
 def test_a_key_is_valid_for_its_own_namespace_only(whisk: Target) -> None:
