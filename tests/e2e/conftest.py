@@ -1,8 +1,8 @@
-"""Fixtures that the modules of a shard share."""
+"""Fixtures that several modules use, and what follows a failure."""
 
 from __future__ import annotations
 
-from contextlib import ExitStack
+from contextlib import closing
 
 import pytest
 
@@ -12,65 +12,78 @@ from tests.e2e.aws.eks_versions import PREVIOUS
 from tests.e2e.harness.leaks import SUPER_USER_FILE, VERBOSE, Recording
 from tests.e2e.harness.packaging import checkout, git_url, tarball
 from tests.e2e.harness.planted_secrets import plant, served_tools
+from tests.e2e.harness.sharing import Shared
 from tests.e2e.harness.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
-from tests.e2e.own.own_machines import researcher
 from tests.e2e.services.backups import SMALL
 from tests.e2e.services.builds import write_bundle
+from tests.e2e.services.drivers import on_driver
 from tests.e2e.services.writers import ENSEMBLE
 
 __all__ = ["account", "checkout", "endpoint", "environment", "git_url", "tarball"]
 
 
+_failed_modules: set[str] = set()
+
+
+def pytest_runtest_logreport(report):
+    if report.failed:
+        _failed_modules.add(report.location[0])
+
+
+def pytest_runtest_setup(item):
+    """A failure ends its module, whose tests build on each other unless each has an empty account."""
+    if item.location[0] in _failed_modules and "account" not in item.fixturenames:
+        pytest.skip("an earlier test of this module has failed")
+
+
 @pytest.fixture(scope="session")
-def deployed(tmp_path_factory):
+def shared():
+    with closing(Shared()) as one:
+        yield one
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _unshared_after_a_failure(request, shared):
+    """The next module does not inherit what a failed test may have left broken."""
+    failures = request.session.testsfailed
+    yield
+    if request.session.testsfailed > failures:
+        shared.close()
+
+
+@pytest.fixture(scope="session")
+def deployed(shared, tmp_path_factory):
     """Returns a deployment with the given settings. Consecutive modules with the same settings share one.
 
     A setting can name addresses of the lab as `NET.4.10`. Keyword arguments are the lab's variables.
     With `recorded`, it has planted secrets, its runs are recorded, and the first one has -vvv and --diff.
     """
-    current = {}
-    with ExitStack() as stack:
 
-        def deploy(*settings, recorded=False, **lab_variables):
-            key = settings, recorded, frozenset(lab_variables.items())
-            if key not in current:
-                current.clear()
-                stack.close()
-                root = tmp_path_factory.mktemp("shared")
-                site = stack.enter_context(
-                    running_site("shared", root, f"backup_location={root}/backups", **lab_variables)
-                )
-                site.settings = (*(one.replace("NET.", site.address("")) for one in settings), *site.settings)
-                if recorded:
-                    site.recording = Recording.start(root / "recording", site.environment)
-                    tools = stack.enter_context(served_tools(root / "tools", site.address("0.1"), "helm"))
-                    plant(site.checkout, site.environment, tools)
-                site.play("site.yml", *(VERBOSE if recorded else ())).succeeded()
-                current[key] = site
-            return current[key]
+    def deploy(*settings, recorded=False, **lab_variables):
+        def start(stack):
+            root = tmp_path_factory.mktemp("shared")
+            site = stack.enter_context(running_site("shared", root, f"backup_location={root}/backups", **lab_variables))
+            site.settings = (*(one.replace("NET.", site.address("")) for one in settings), *site.settings)
+            if recorded:
+                site.recording = Recording.start(root / "recording", site.environment)
+                tools = stack.enter_context(served_tools(root / "tools", site.address("0.1"), "helm"))
+                plant(site.checkout, site.environment, tools)
+            site.play("site.yml", *(VERBOSE if recorded else ())).succeeded()
+            return site
 
-        yield deploy
+        return shared.get((settings, recorded, lab_variables), start)
 
-
-@pytest.fixture(scope="session")
-def own_machines(tmp_path_factory):
-    """A researcher with four machines, on which the first module deploys."""
-    with researcher(tmp_path_factory.mktemp("own")) as user:
-        yield user
-
-
-@pytest.fixture(scope="module")
-def own_deployment(own_machines):
-    """The same after site.yml, which runs only if no earlier module has left a deployment."""
-    if not (own_machines.state_dir / "hosts.json").exists():
-        own_machines.play("site.yml").succeeded()
-    return own_machines
+    return deploy
 
 
 @pytest.fixture(scope="module")
 def databases(deployed):
     """ZooKeeper and NDB alone, on stock images."""
-    return deployed(*SMALL, "lambdafs_ndb_datanode_private_ips=NET.4.10,NET.4.11", PUBLISHED_AMIS="no")
+    data_nodes = (
+        "lambdafs_ndb_datanode_private_ips=NET.4.10,NET.4.11",
+        "lambdafs_ndb_datanode_instance_type=r5.4xlarge",
+    )
+    return deployed(*SMALL, *data_nodes, PUBLISHED_AMIS="no")
 
 
 @pytest.fixture(scope="module")
@@ -91,7 +104,9 @@ def recorded(deployed):
 def without_hopsfs(deployed):
     """λFS alone with one client, on a version of Kubernetes that can be upgraded."""
     tiers = ("lambdafs_zookeeper_count=1", "lambdafs_driver_hopsfs_count=0", "lambdafs_client_count=1")
-    return deployed(*COMPLETE, *tiers, QUICK_CHECKPOINTS, f"lambdafs_eks_version={PREVIOUS}")
+    site = deployed(*COMPLETE, *tiers, QUICK_CHECKPOINTS, f"lambdafs_eks_version={PREVIOUS}")
+    on_driver(site, "hdfs dfs -mkdir -p /kept")  # later runs skip the basic test, which takes minutes with a slow build
+    return site
 
 
 @pytest.fixture(scope="session")
@@ -105,9 +120,9 @@ def measured(tmp_path_factory):
         yield site
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def switched(tmp_path_factory):
-    """An account whose operator may set a deadline. test_deadline.py deploys into it, and test_power.py continues."""
+    """An empty account whose operator may set a deadline, and the settings of a deployment that is stopped."""
     # They exist only in EC2's API: a container has no disk to mount, so the data stays on its root file system
     volumes = (f"lambdafs_{tier}_data_volume_gib=8" for tier in ("zookeeper", "ndb_mgmd", "driver_lambdafs"))
     root = tmp_path_factory.mktemp("power")

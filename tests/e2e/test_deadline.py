@@ -1,6 +1,6 @@
 """A complete deployment stops at its deadline, under writers and with no Ansible process alive.
 
-The tests of this module share one lab with test_power.py, and run in the order in which they stand.
+The tests of this module share one lab, and run in the order in which they stand.
 """
 
 from __future__ import annotations

@@ -26,7 +26,7 @@ def site(deployed) -> Site:
     return site
 
 
-@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba", "c6f01049"])
+@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba", releases.LAST])
 def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
     released = releases.checked_out(site, commit, tmp_path / "released")
     directory = ("-e", f"backup_location={tmp_path}/backups")

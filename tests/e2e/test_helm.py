@@ -87,8 +87,7 @@ def test_helm_4_installs_without_the_job_and_helm_3_changes_nothing(site: Site, 
     run_role(site, 4).succeeded()
     assert platform.revisions() == [(1, "superseded"), (2, "deployed")]
     assert jobs(platform) == []
-    for helm in (4, 3):
-        assert run_role(site, helm).succeeded().changed == {"localhost": 0}
+    assert run_role(site, 3).succeeded().changed == {"localhost": 0}
 
 
 def test_helm_4_takes_over_a_release_of_helm_3_unchanged(

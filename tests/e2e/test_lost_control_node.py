@@ -1,7 +1,4 @@
-"""The steps of "A lost control node without a backup" in docs/backup.md.
-
-This module continues with the deployment of test_spare_hosts.py, and removes it.
-"""
+"""The steps of "A lost control node without a backup" in docs/backup.md. The test removes its deployment."""
 
 from __future__ import annotations
 
@@ -11,6 +8,9 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import read_record
 
 from tests.e2e.harness.journals import failing
+from tests.e2e.own.long_lived import own_deployment, own_machines
+
+__all__ = ["own_deployment", "own_machines"]
 
 pytestmark = pytest.mark.e2e
 

@@ -1,6 +1,6 @@
 """A whole deployment that is switched off and on again, and gets another certificate, key and chart: it loses nothing.
 
-The tests of this module continue with the deployment of test_deadline.py. They build on each other, in file order.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -43,6 +43,8 @@ WITH_INSTANCE_STORE = "m5d.large"
 def site(switched: Site) -> Site:
     """A deployment with a client and a NameNode of HopsFS, which came by counts that later runs do not give."""
     switched.settings += ("lambdafs_stop_after=never",)  # a deadline excludes instance stores
+    counts = (f"lambdafs_{tier}_count=1" for tier in ("client", "hopsfs_namenode", "eks_invoker"))
+    switched.play("site.yml", *extra_vars(*counts)).succeeded()
     return switched
 
 

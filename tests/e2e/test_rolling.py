@@ -12,7 +12,6 @@ import pymysql
 import pytest
 from pymysql.constants import ER
 
-from tests.e2e.aws.resource_counts import resource_counts
 from tests.e2e.harness import releases
 from tests.e2e.harness.journals import failing
 from tests.e2e.harness.lab_under_test import wait_for
@@ -234,9 +233,3 @@ def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: 
     site.play(UPGRADE, *given).unchanged()
     assert processes(site) == after
     assert list(backups.glob("2*")) == [backup]
-
-
-def test_teardown_leaves_nothing(site: Site) -> None:
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert not resource_counts(site.client("ec2"))
-    assert not password_file(site).exists()

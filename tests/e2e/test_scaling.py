@@ -219,3 +219,7 @@ def test_the_next_run_restarts_the_namenodes_that_a_reformat_has_skipped(site):
     assert "/kept" in on_driver(site, "hdfs dfs -ls /")
     tags = site.client("ec2").describe_tags(Filters=[{"Name": "key", "Values": ["Unfinished:reformat"]}])["Tags"]
     assert not any(tag["Value"] for tag in tags)
+
+
+def test_no_run_has_left_a_secret(site):
+    assert site.recording.leaks(site.state, site.key.parent) == []

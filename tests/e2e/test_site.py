@@ -35,9 +35,9 @@ def site(databases: Site) -> Site:
     return databases
 
 
-def ensemble(site: Site) -> dict[str, Any]:
+def ensemble(site: Site, count: int = 3) -> dict[str, Any]:
     """The ensemble's part of the status report, without values that differ from run to run."""
-    found = site.report("--skip-tags", "ndb")["zookeeper"]
+    found = site.report("--skip-tags", "ndb", "-e", f"lambdafs_zookeeper_count={count}")["zookeeper"]
     return {
         "modes": sorted(server["mode"] for server in found["servers"]),
         "names": sorted(server["name"] for server in found["servers"]),
@@ -124,7 +124,7 @@ def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_pa
         site.shell("ansible-playbook site.yml -e lambdafs_zookeeper_count=5").succeeded()
         # The VMs of members stay, whatever the tags
         site.play("site.yml", "--tags", "provision", "-e", "lambdafs_zookeeper_count=3").succeeded()
-        assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]
+        assert ensemble(site, 5)["modes"] == ["follower"] * 4 + ["leader"]
         site.play("site.yml").succeeded()
     wait_for(lambda: ensemble(site)["modes"] == ["follower", "follower", "leader"], "the end of the surplus VMs")
     assert writer.count() > 100

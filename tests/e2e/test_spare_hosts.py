@@ -1,6 +1,6 @@
 """The steps of "Replace a dead host" in docs/own_machines.md, for a host of every tier.
 
-The tests of this module continue with the deployment of test_own_machines.py, and run in the order in which they stand.
+The tests of this module share one deployment, and run in the order in which they stand.
 """
 
 from __future__ import annotations
@@ -9,11 +9,13 @@ import pytest
 
 from lab.machines import podman
 from tests.e2e.harness.result import Task
+from tests.e2e.own.long_lived import SPARES, own_deployment, own_machines
 from tests.e2e.own.own_machines import HOSTS, Researcher, hdfs, root_entries
+
+__all__ = ["own_deployment", "own_machines"]
 
 pytestmark = pytest.mark.e2e
 
-SPARES = ("node5", "node6", "node7", "node8", "node9")
 CONFIRMATION = "ndb_mgmd_confirm_restart=system"
 CONFIGURED_ADDRESSES = (
     "shopt -s nullglob; cat /dev/null /etc/systemd/system/*.service /etc/lambdafs-ndb/*.ini /etc/ndb-sql/*.cnf "

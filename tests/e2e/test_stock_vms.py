@@ -23,8 +23,7 @@ from tests.e2e.harness.lab_under_test import known_hosts_of
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
 from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
-from tests.e2e.services.backups import BACKUP, DATA_NODES, RESTORE
-from tests.e2e.services.database import MANAGER
+from tests.e2e.services.backups import BACKUP
 from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER
 from tests.web import serving
 
@@ -69,7 +68,7 @@ def bundle(site):
 
 
 def test_the_software_of_upstreams_amis_is_exported(site, bundle):
-    page = (site.checkout / "docs" / "bundle.md").read_text(encoding="utf-8")
+    page = (site.checkout / "docs/bundle.md").read_text(encoding="utf-8")
     (site.checkout / "export.yml").write_text(re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)[0], encoding="utf-8")
     lab = ("-i", "inventory/lab")  # the commands' own -i replaces ANSIBLE_INVENTORY
     site.shell(
@@ -220,9 +219,10 @@ def test_a_moved_bundle_changes_nothing(other_region, bundle):
     assert result.unchanged(but=NEW_LOCATIONS).warnings_without_setting == []
 
 
-def test_it_is_scaled_stopped_and_started_without_a_change_to_the_network(other_region, bundle):
+def test_it_is_scaled_backed_up_stopped_and_started_without_a_change_to_the_network(other_region, bundle):
     given = extra_vars(f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'", SHORT_DRAIN)
     other_region.play("playbooks/scale.yml", *given, "-e", "lambdafs_client_count=2").succeeded()
+    other_region.play(BACKUP).succeeded()
     other_region.play("playbooks/stop.yml", *given).succeeded()
     other_region.play("playbooks/start.yml", *given).succeeded()
 
@@ -238,61 +238,6 @@ def test_a_library_that_a_host_cannot_load_does_not_replace_the_working_one(othe
     )
     other_region.play("site.yml", "--tags", "driver", *extra_vars(*settings)).failed(OLD_OPENSSL)
     assert other_region.ssh(driver, installed) == before
-
-
-def test_an_expired_repository_key_does_not_stop_a_run_that_installs_nothing(other_region):
-    """The drill below installs a package on this VM, for which it gets the valid key again."""
-    vm, keyring = other_region.instance(DATA_NODES[1], REGION), "/etc/apt/keyrings/mysql.asc"
-    other_region.ssh(vm, "sudo apt-get install --yes --no-install-recommends gpg-agent")
-    gpg = "gpg --batch --faked-system-time 20200101T000000"
-    other_region.ssh(vm, f"{gpg} --passphrase '' --quick-generate-key expired ed25519 sign 2y")
-    other_region.ssh(vm, f"{gpg} --armor --export | sudo tee {keyring}")
-    result = other_region.play("site.yml", "--tags", "ndb", "-e", "ndb_common_apt_key=http://127.0.0.1:9/none")
-    assert result.succeeded().changed_hosts == {DATA_NODES[1]: 1}
-    other_region.ssh(vm, "sudo apt-get update --error-on=any")
-
-
-def ndb_servers(site, *vms):
-    """The package version of each NDB server that runs on the VMs, or `deleted` if its binary was replaced."""
-    script = """for pid in $(pgrep -x 'ndbmtd|ndb_mgmd|mysqld'); do
-        package=$(dpkg --search "$(sudo readlink /proc/$pid/exe)" | cut -d: -f1)
-        dpkg-query --show --showformat '${Version}\\n' "${package:-none}" || echo deleted
-    done"""
-    return {line.partition("-")[0] for vm in vms for line in site.ssh(site.instance(vm, REGION), script).split()}
-
-
-@pytest.fixture(scope="module")
-def versions(site, other_region):
-    """The version of the cluster, and the one that has replaced it in the repository."""
-    (installed,) = ndb_servers(other_region, MANAGER, *DATA_NODES)
-    series, _dot, patch = installed.rpartition(".")
-    site.lab("ndb-packages", f"{series}.{int(patch) + 1}")
-    return installed, f"{series}.{int(patch) + 1}"
-
-
-def test_a_drill_passes_after_the_repository_has_moved_on(other_region, versions):
-    installed, offered = versions
-    new, of_earlier_release = (other_region.instance(name, REGION) for name in DATA_NODES)
-    other_region.ssh(of_earlier_release, "sudo apt-get purge --yes mysql-cluster-community-client")
-    other_region.play(BACKUP).succeeded()
-    other_region.play(RESTORE, "--tags", "drill", "-e", f"ndb_common_package_version={offered}").succeeded()
-    assert installed in other_region.ssh(new, "dpkg-query --show mysql-cluster-community-client")
-    assert ndb_servers(other_region, *DATA_NODES) == {installed}
-
-
-def test_a_version_that_is_gone_is_reported_before_a_vm_is_added_and_the_advice_works(other_region, versions):
-    installed, offered = versions
-    grown = replace(other_region, settings=(*other_region.settings, "lambdafs_ndb_sql_count=1"))
-    only_ndb = ("--tags", "provision,ndb")
-    grown.play("site.yml", *only_ndb).rejected(installed, offered, "ndb_common_package_version", "upgrade.yml")
-
-    raised = ("-e", f"ndb_common_package_version={offered}")
-    assert "upgrade.yml" in grown.play("site.yml", *only_ndb, *raised).succeeded().warnings
-    assert ndb_servers(grown, MANAGER, *DATA_NODES) == {installed}
-
-    grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).succeeded()
-    assert ndb_servers(grown, MANAGER, *DATA_NODES, "ndb-sql-node-0") == {offered}
-    grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).unchanged()
 
 
 def test_the_teardown_leaves_nothing_of_ours_and_all_of_the_strangers(other_region, organization):

@@ -1,18 +1,21 @@
-"""A project directory for the installed collection, as docs/installation.md sets it up."""
+"""Ansible, the installed collection and a project directory, as docs/installation.md sets them up."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from tests.e2e.harness.packaging import COLLECTION
+from tests.e2e.harness.packaging import COLLECTION, run
 from tests.e2e.harness.result import Result
 from tests.e2e.harness.shell import as_typed
-from tests.e2e.harness.unprivileged import Operator
+from tests.e2e.harness.site import Site, program
+from tests.e2e.harness.unprivileged import Operator, unprivileged_operator
 from tests.repository import ROOT
 
 
@@ -66,3 +69,24 @@ class Project:
         result = self.operator.run(["env", f"--chdir={self.directory}", *typed], **own | variables)
         (self.logs / f"{self.runs}.log").write_text(result.output, encoding="utf-8")
         return result
+
+
+@contextmanager
+def with_ansible(site: Site, **settings: object) -> Iterator[Operator]:
+    """An operator who has installed the newest Ansible."""
+    with unprivileged_operator(site, **settings) as created:
+        run(created.home, program("uv"), "venv", "--seed", "--python", str(created.python), str(created.venv))
+        pip = str(created.venv / "bin/pip")
+        run(created.home, pip, "install", "ansible-core")
+        run(created.home, pip, "install", "--no-compile", "ansible")  # saves compiling a hundred unused collections
+        yield created
+
+
+def install(operator: Operator, source: str, name: str) -> Path:
+    """Install the collection as root; returns the collections path."""
+    target = operator.home / name
+    own = {"PATH": operator.environment["PATH"], "ANSIBLE_COLLECTIONS_PATH": str(target)}
+    run(operator.home, "ansible-galaxy", "collection", "install", source, **own)
+    run(operator.home, str(operator.venv / "bin/pip"), "install", "-r", str(target / COLLECTION / "requirements.in"))
+    assert operator.run(["find", str(target), "-writable"]).succeeded().output == ""
+    return target

@@ -8,12 +8,15 @@ import subprocess
 import sys
 import sysconfig
 import venv
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from lab.software import zookeeper_distribution
 from tests.e2e.harness.site import CHECKOUT, Site
 
+LAST = "c6f01049"
+"""The commit of the last release, 0.10.0."""
 _NEED_ANSIBLE_12 = ("8a8a99d", "991f2bb")
 """The releases from before Ansible 15. The first one's inventory cannot read the tags with a newer amazon.aws."""
 _ANSIBLE_12 = ("ansible==12.3.0", "ansible-core==2.19.14")
@@ -71,19 +74,21 @@ def _with_ansible_12(released: Site) -> Site:
     return replace(released, environment=environment, ansible_playbook=str(programs / "ansible-playbook"))
 
 
-def _with_earlier_libraries(released: Site) -> Site:
-    """The same checkout, with the libraries that its preflight accepts in front of today's."""
-    target = released.checkout / ".cache" / "libraries"
+def release_environment(checkout: Path, environment: Mapping[str, str]) -> dict[str, str]:
+    """The environment for a release's files, with the libraries that its preflight accepts in front of today's."""
+    target = checkout / ".cache" / "libraries"
     install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--no-deps", f"--target={target}"]
     subprocess.run([*install, *_EARLIER_LIBRARIES], check=True)
-    return replace(released, environment=released.environment | {"PYTHONPATH": str(target)})
+    own = {**environment, "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"), "PYTHONPATH": str(target)}
+    own.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
+    return own
 
 
 def checked_out(site: Site, commit: str, directory: Path) -> Site:
     """The same lab, used from a checkout of the release with its own inventory and chart."""
-    released = _with_earlier_libraries(site.of_checkout(extract_release(commit, directory)))
+    released = site.of_checkout(extract_release(commit, directory))
+    released.environment = release_environment(directory, released.environment)
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
-    released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
     if commit in _NEED_ANSIBLE_12:
         released = _with_ansible_12(released)
     # Up to 0.9.0, Hadoop did not find NDB's client library where the AMIs have it

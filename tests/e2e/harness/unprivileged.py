@@ -71,7 +71,17 @@ def unprivileged_operator(site: Site, **settings: object) -> Iterator[Operator]:
         # The site's own checks use the operator's state directory
         site.state.parent.mkdir(exist_ok=True)
         site.state.symlink_to(home / _STATES / site.cluster)
-        yield Operator(home, Path(sys.executable).resolve(), lab | shell_variables | shell.TASK_RECORDER)
+        yield Operator(home, _python(home), lab | shell_variables | shell.TASK_RECORDER)
+
+
+def _python(home: Path) -> Path:
+    """The tests' interpreter, or the account's own of the version in LAMBDAFS_TEST_PYTHON."""
+    if not (version := os.environ.get("LAMBDAFS_TEST_PYTHON")):
+        return Path(sys.executable).resolve()
+    command = [*_AS_ACCOUNT, "env", f"python{version}", "-c", "import sys; print(sys.executable)"]
+    found = shell.run(command, home, {"PATH": os.environ["PATH"]})
+    assert found.code == 0, f"expected a python{version} on PATH that {ACCOUNT.pw_name} can run: {found.output}"
+    return Path(found.output.strip()).resolve()
 
 
 def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[str, str]:

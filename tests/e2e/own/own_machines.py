@@ -107,14 +107,14 @@ def root_entries(user: Researcher, host: str) -> set[str]:
 
 @contextmanager
 def started_machines(
-    root: Path, name: str, hosts: Sequence[str], nodes: str | None = None
+    root: Path, name: str, hosts: Sequence[str], nodes: str | None = None, systems: Sequence[str] = tuple(SUITES)
 ) -> Iterator[own_machines.Machines]:
-    """Machines of Debian 12 and 13 in turn, unless LAMBDAFS_LAB_VM selects one. At the end, checks their journals.
+    """Machines of the `systems` in turn, unless LAMBDAFS_LAB_VM selects one. At the end, checks their journals.
 
     Args:
         nodes: the kind of Kubernetes nodes; None for no cluster.
     """
-    systems = [os.environ["LAMBDAFS_LAB_VM"]] if os.environ.get("LAMBDAFS_LAB_VM") else list(SUITES)
+    systems = [os.environ["LAMBDAFS_LAB_VM"]] if os.environ.get("LAMBDAFS_LAB_VM") else systems
     with patch.dict(os.environ, XDG_STATE_HOME=str(root)), free_subnet() as subnet:
         # The lab's image reads the journals, so it is the newest
         lab = LabSettings(f"{name}-{os.getpid()}", subnet, free_port(), systems[-1], nodes or EMULATED)
@@ -125,12 +125,12 @@ def started_machines(
 
 
 @contextmanager
-def researcher(root: Path, nodes: str = EMULATED) -> Iterator[Researcher]:
+def researcher(root: Path, systems: Sequence[str]) -> Iterator[Researcher]:
     """At the end, checks the journals, and that nothing has connected to the address of AWS."""
     with (
         socket.create_server(("127.0.0.1", 0)) as aws,
         tempfile.TemporaryDirectory() as sockets,
-        started_machines(root, "own", HOSTS, nodes) as machines,
+        started_machines(root, "own", HOSTS, EMULATED, systems) as machines,
     ):
         checkout, home = copy_checkout(root / "checkout"), root / "home"
         _move_in(machines, checkout, home)

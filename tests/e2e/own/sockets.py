@@ -6,8 +6,13 @@ import re
 from ipaddress import ip_address
 from typing import NamedTuple
 
-from tests.e2e.own.own_machines import HOSTS, Researcher
+from tests.e2e.own.own_machines import HOSTS, SQL_PORT, Researcher
 
+# ZooKeeper's ports, those of NDB's management server, data nodes and SQL node, and HopsFS's
+CLUSTER_PORTS = {2181, 2888, 3888, 7000, 1186, 2202, SQL_PORT, 8020}
+POD_PORTS = {2181, 1186, 2202, SQL_PORT}
+WEB_PORTS = {8081, 50070}
+EXPORTER_PORTS = {9100, 9237}
 _OF_THE_OWNER = re.compile(r'\("(sshd|mariadbd)"')
 
 

@@ -5,12 +5,16 @@ from __future__ import annotations
 import csv
 from pathlib import Path
 
+from tests.e2e.harness.result import Task
 from tests.e2e.harness.site import CHECKOUT, Site
 
 EXPERIMENT = "playbooks/experiment.yml"
 ONE_SHORT_RUN = "repetitions: 1\nwarmups: 0\nsettings: {threads: 2, operations: 4, trials: 1}\n"
 SHORT_BENCHMARK = ("-e", "benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_heap_gib=1")
 FEW_FILES = "prepare: {subtree_depth: 0, threads: 2, operations: 4}\n"
+SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
+LAMBDAFS_ALONE = "systems: lambdafs\nclients: 0\n"
+MEASURING = Task("Wait for the leader to finish")
 
 
 def save_experiment(site: Site, name: str, content: str) -> tuple[str, str]:
