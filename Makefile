@@ -16,7 +16,7 @@ SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
 WORKERS := auto
 WITHOUT := system or slow
-SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT)) $(if $(SINCE),--since $(SINCE))
+SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT))
 
 heading = @printf '\n== %s\n' '$(1)'
 
@@ -49,7 +49,7 @@ lab-down: venv ## stop the lab and remove what it created
 test: lint-fast ## the fast linters, the type checker and the fast unit tests; needs no root
 	$(call heading,unit tests)
 	pytest tests/unit -m 'not ($(WITHOUT))' --numprocesses $(WORKERS) --durations 10
-	@echo 'Not run: the unit tests marked $(WITHOUT), ansible-lint, sanity and the lab. .ci/run adds them.'
+	@echo 'Not run: the unit tests marked $(WITHOUT), ansible-lint and the lab. .ci/run adds them.'
 
 .PHONY: test-as-user
 test-as-user: venv ## as root: run `make test` and the slow unit tests as another user, with only the programs that the README installs
@@ -57,7 +57,7 @@ test-as-user: venv ## as root: run `make test` and the slow unit tests as anothe
 	@tools/as_new_user.sh make test WITHOUT=system WORKERS=$(WORKERS)
 
 .PHONY: test-all
-test-all: test-setup ## the shards of a release that have not passed on these files; SINCE=COMMIT or SHARDS='NAME ...' selects some
+test-all: test-setup ## the shards of a release that have not passed on these files; SHARDS='NAME ...' selects some
 	$(call heading,all shards)
 	@$(SHARDS_TOOL) resume $(or $(SHARDS),release)
 
@@ -68,7 +68,11 @@ shard: test-setup ## the shards in SHARDS='NAME ...', also if they have passed
 
 .PHONY: test-status
 test-status: ## which shards have passed on these files; fails unless all have
-	@python3 -m tools.shards status $(or $(SHARDS),release) $(if $(SINCE),--since $(SINCE))
+	@python3 -m tools.shards status $(or $(SHARDS),release)
+
+.PHONY: durations
+durations: ## write the minutes of each shard's last pass to tests/durations.toml
+	@python3 -m tools.shards durations $(or $(SHARDS),release)
 
 .PHONY: unrun-tasks
 unrun-tasks: venv ## the tasks of roles and playbooks that no shard has executed
@@ -104,7 +108,7 @@ unit: venv system-test ## unit tests, with the checks of the repository itself
 .PHONY: unit-system
 unit-system: venv system-test ## the unit tests that need root or system packages
 	$(call heading,unit tests that need the system)
-	pytest tests/unit -m system
+	pytest tests/unit -m system --numprocesses $(WORKERS)
 
 .PHONY: sanity
 sanity: build ## ansible-test sanity, on the built collection

@@ -57,6 +57,7 @@ build_ignore:
   - molecule
   - pyproject.toml
   - requirements-dev.*
+  - tests/durations.toml
   - tests/e2e
   - tests/ndb
   - tests/openwhisk

@@ -28,18 +28,35 @@ def tree_hash() -> str:
         return subprocess.check_output(["git", "write-tree"], env=environment, text=True).strip()
 
 
+@dataclass(frozen=True)
+class Recorder:
+    """A directory to which Ansible writes what it runs, if it is in ANSIBLE_CALLBACK_PLUGINS."""
+
+    directory: Path
+
+    @property
+    def tasks(self) -> Path:
+        return self.directory / "tasks"
+
+    def launches(self) -> str:
+        """Return a table of the launches of ansible-playbook, in the order of their starts."""
+        lines = sorted(file.read_text(encoding="utf-8") for file in self.directory.glob("launches/*"))
+        return "".join(["start\tseconds\tplaybook\ttags\tskipped tags\tmode\n", *lines])
+
+
 @contextmanager
-def task_recorder() -> Iterator[Path]:
-    """The file to which Ansible appends the tasks that it executes, if its directory is in ANSIBLE_CALLBACK_PLUGINS."""
-    with TemporaryDirectory() as directory:
-        callback, tasks = (
-            Path(shutil.copy(Path(__file__).with_name("task_recorder.py"), directory)),
-            Path(directory, "tasks"),
-        )
-        tasks.touch()
-        for path, mode in ((tasks.parent, 0o755), (callback, 0o644), (tasks, 0o666)):  # some tests run as another user
+def task_recorder() -> Iterator[Recorder]:
+    """A temporary directory with the callback of task_recorder.py."""
+    with TemporaryDirectory() as name:
+        recorder = Recorder(Path(name))
+        callback = Path(shutil.copy(Path(__file__).with_name("task_recorder.py"), name))
+        launches = recorder.directory / "launches"
+        launches.mkdir()
+        recorder.tasks.touch()
+        # Some tests run as another user
+        for path, mode in ((recorder.directory, 0o755), (callback, 0o644), (recorder.tasks, 0o666), (launches, 0o1777)):
             path.chmod(mode)
-        yield tasks
+        yield recorder
 
 
 @dataclass(frozen=True)
@@ -68,7 +85,7 @@ class Records:
         unfinished.replace(self.directory / shard / files)
 
     def add_tasks(self, shard: str, tasks: Path) -> None:
-        """Add the lines of a `task_recorder` to those of earlier passes."""
+        """Add the tasks of a `Recorder` to those of earlier passes."""
         self.directory.mkdir(parents=True, exist_ok=True)
         with (self.directory / f"{shard}.tasks").open("a+", encoding="utf-8") as known:
             known.seek(0)

@@ -18,20 +18,13 @@ from pathlib import Path
 from threading import Event
 from time import monotonic
 
+from tools.shard_durations import FILE, read_durations, with_measurements, write_durations
 from tools.shard_records import Records, task_recorder, tree_hash
 from tools.shard_table import Shard, read_shards
 
 _CLEANUP_SECONDS = 120
 _LAST_LINES = 15
-
-
-def _affected(shards: Sequence[Shard], commit: str) -> list[Shard]:
-    """Return the shards that cover a file which differs from that of a commit."""
-    command = ["git", "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}^{{tree}}"]
-    before, now = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False).stdout.strip(), tree_hash()
-    if not before:
-        sys.exit(f"Found no commit {commit}, expected one to compare with: correct SINCE")
-    return [shard for shard in shards if shard.hash_of(before) != shard.hash_of(now)]
+_SET_ONLY_BY_THE_TABLE = ("LAMBDAFS_ACCELERATOR", "LAMBDAFS_LAB_VM", "LAMBDAFS_TEST_PYTHON")
 
 
 def _select(shards: Sequence[Shard], names: Sequence[str]) -> list[Shard]:
@@ -55,7 +48,8 @@ def _execute(shard: Shard, callbacks: Path, timeout_minutes: float, interrupted:
     """Run a shard into its log. Return why it did not pass, or an empty string."""
     deadline = monotonic() + 60 * timeout_minutes
     shard.log.parent.mkdir(exist_ok=True)
-    environment = os.environ | {"ANSIBLE_CALLBACK_PLUGINS": str(callbacks)}
+    inherited = {name: value for name, value in os.environ.items() if name not in _SET_ONLY_BY_THE_TABLE}
+    environment = {**inherited, **shard.environment, "ANSIBLE_CALLBACK_PLUGINS": str(callbacks)}
     with (
         shard.log.open("wb") as log,
         subprocess.Popen(
@@ -89,10 +83,11 @@ def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: 
             return
         files, began = shard.hash_of(tree_hash()), monotonic()
         print(f"{shard.name}: started, see {shard.log}", flush=True)
-        with task_recorder() as tasks:
-            problem = problems[shard.name] = _execute(shard, tasks.parent, timeout_minutes, interrupted)
+        with task_recorder() as recorder:
+            problem = problems[shard.name] = _execute(shard, recorder.directory, timeout_minutes, interrupted)
+            shard.launches.write_text(recorder.launches(), encoding="utf-8")
             if not problem:
-                records.add_tasks(shard.name, tasks)
+                records.add_tasks(shard.name, recorder.tasks)
         seconds = monotonic() - began
         lines = [f"{shard.name}: {problem or 'passed'} after {seconds / 60:.1f} min"]
         if not problem:
@@ -128,18 +123,30 @@ def _print_status(shards: Sequence[Shard], records: Records) -> bool:
     return count == len(shards)
 
 
+def _write_durations(shards: Sequence[Shard], records: Records) -> None:
+    """Write the duration of each shard's last pass. A shard without one keeps its entry."""
+    tree = tree_hash()
+    passes = {shard.name: records.last(shard.hash_of(tree), shard.name) for shard in shards}
+    durations = with_measurements(read_durations(), {name: one.seconds for name, one in passes.items() if one})
+    write_durations(durations)
+    for kind, minutes in durations.items():
+        found = [minutes[shard.name] for shard in shards if shard.name in minutes]
+        print(f"{kind}: {len(found)} of {len(shards)} shards, {sum(found):.0f} minutes")
+
+
 def main(arguments: Sequence[str]) -> int:
     """Return 1 if a selected shard has not passed."""
     parser = argparse.ArgumentParser(prog="python -m tools.shards", description=__doc__)
-    parser.add_argument("action", choices=("run", "resume", "status", "list"), help="resume skips recorded passes")
+    actions = ("run", "resume", "status", "list", "durations")
+    parser.add_argument("action", choices=actions, help=f"resume skips recorded passes; durations writes {FILE}")
     parser.add_argument("names", nargs="*", help="shards or groups; default: all")
     parser.add_argument("--jobs", type=int, default=2, help="shards that run at a time")
     parser.add_argument("--timeout", type=float, default=180, help="minutes after which a shard is interrupted")
-    parser.add_argument("--since", help="only the shards that the changes since this commit affect")
     options = parser.parse_args(arguments)
     shards, records = _select(read_shards(), options.names), Records.of_user()
-    if options.since:
-        shards = _affected(shards, options.since)
+    if options.action == "durations":
+        _write_durations(shards, records)
+        return 0
     if options.action == "list":
         print(json.dumps([shard.name for shard in shards]))
         return 0

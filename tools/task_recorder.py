@@ -1,12 +1,14 @@
-"""An Ansible callback that records which tasks of roles and playbooks ran.
+"""An Ansible callback that records which tasks of roles and playbooks ran, and how long each launch took.
 
-tools/shards.py copies it into a directory, beside the file that it appends to, and names that directory in
+tools/shards.py copies it into a directory, beside the files that it writes, and names that directory in
 ANSIBLE_CALLBACK_PLUGINS. It imports nothing of the checkout, so it also works with the installed collection.
 """
 
 from __future__ import annotations
 
+import os
 import re
+import time
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -34,8 +36,14 @@ def task_key(file: str, line: int) -> str | None:
     return f"{ours[1]}: {name}{number}"
 
 
+def _process_start() -> float:
+    """The time at which this process started. Ansible parses a playbook before it loads the callbacks."""
+    ticks = int(Path("/proc/self/stat").read_text(encoding="utf-8").rpartition(")")[2].split()[19])
+    return time.time() - time.clock_gettime(time.CLOCK_BOOTTIME) + ticks / os.sysconf("SC_CLK_TCK")
+
+
 class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no types
-    """Writes each task at once, because tests kill runs."""
+    """Writes at each task, because tests kill runs."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
@@ -47,6 +55,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         self._recorded: set[str] = set()
         # A meta task reports no result unless it is skipped, so the next event shows that it ran
         self._meta: Any = None
+        self._start = _process_start()
 
     def v2_runner_on_ok(self, result: Any) -> None:
         self._record(result.task)
@@ -60,9 +69,20 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         self._record(self._meta)
         self._meta = task if task.action == "ansible.builtin.meta" else None
+        self._record_launch()
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._record(self._meta)
+        self._record_launch()
+
+    def _record_launch(self) -> None:
+        start = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(self._start))
+        selection = (",".join(sorted(context.CLIARGS.get(name) or ())) for name in ("args", "tags", "skip_tags"))
+        mode = "check" if context.CLIARGS.get("check") else "run"
+        line = "\t".join([start, f"{time.time() - self._start:.1f}", *selection, mode])
+        Path(__file__).with_name("launches").joinpath(f"{start}-{os.getpid()}").write_text(
+            f"{line}\n", encoding="utf-8"
+        )
 
     def _record(self, task: Any) -> None:
         place = task.get_path() if task else ""

@@ -32,14 +32,14 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version-file: .python-version
-      # Pushes and pull requests run the shards of .ci/run. Other runs have all shards, and the newest Ansible
+      # Pushes and pull requests run the shards of .ci/run, and sanity. Other runs have all shards, and the newest Ansible
       - name: List the shards
         id: list
         env:
           QUICK: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) }}
         run: |
           matrix=$(jq --null-input --compact-output --argjson quick "$QUICK" \
-            --argjson test "$(python3 -m tools.shards list ci)" --argjson all "$(python3 -m tools.shards list)" \
+            --argjson test "$(python3 -m tools.shards list ci sanity)" --argjson all "$(python3 -m tools.shards list)" \
             'def runs(ansible): map({shard: ., ansible: ansible});
              {include: (if $quick then $test | runs("locked") else ($all | runs("locked")) + ($test | runs("newest")) end)}')
           echo "matrix=$matrix" >>"$GITHUB_OUTPUT"
@@ -75,6 +75,11 @@ jobs:
         with:
           fetch-depth: 0 # some tests deploy earlier releases
           persist-credentials: false
+      # It stays on PATH, behind the project's Python
+      - uses: actions/setup-python@v6
+        if: matrix.shard == 'installed'
+        with:
+          python-version: "3.15"
       - uses: actions/setup-python@v6
         with:
           python-version-file: .python-version

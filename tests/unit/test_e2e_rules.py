@@ -13,10 +13,25 @@ import pytest
 
 from tests.e2e.harness.result import Task
 from tests.repository import PLAYBOOK_FILES, ROOT, project_files
+from tools.shard_durations import read_durations
 from tools.shard_table import read_shards
 
 FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
+RELEASE = [shard for shard in SHARDS if "release" in shard.groups]
+MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 600
+ENVIRONMENTS = {
+    "Debian 13": lambda shard: shard.environment.get("LAMBDAFS_LAB_VM") == "debian13",
+    "Debian 12 and 13 together": lambda shard: "tests/e2e/own/own_machines.py" in shard.uses,
+    "Python 3.15": lambda shard: shard.environment.get("LAMBDAFS_TEST_PYTHON") == "3.15",
+    "no accelerator": lambda shard: (
+        shard.environment.get("LAMBDAFS_ACCELERATOR") == "off" or "molecule" in shard.command
+    ),
+    "the installed collection": lambda shard: has_call(shard, "Project"),
+    "a control node among the hosts": lambda shard: has_call(shard, "researcher_on"),
+    "templated connections": lambda shard: has_call(shard, "researcher"),
+}
+"""Whether a shard has each environment that docs/development.md lists."""
 NOT_RUN: dict[str, str] = {}
 """Documented commands that no test can run, each with the reason."""
 FIXED_TEXTS = {
@@ -36,6 +51,11 @@ def calls(*names, files=FILES):
     """The calls of these functions or methods."""
     found = (node for path in files for node in nodes(path) if isinstance(node, ast.Call))
     return [call for call in found if ast.unparse(call.func).rpartition(".")[2] in names]
+
+
+def has_call(shard, name):
+    """Whether the shard's tests or their helpers call this function."""
+    return bool(calls(name, files=[path for path in FILES if str(path.relative_to(ROOT)) in shard.uses]))
 
 
 def documented_commands(text):
@@ -138,15 +158,75 @@ def test_every_scenario_of_molecule_is_a_shard():
     assert sorted(named) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
 
 
-def test_a_release_runs_every_role_and_plugin_on_a_lab():
-    labs = [shard for shard in SHARDS if "release" in shard.groups and shard.command[0] == "pytest"]
-    product = [str(path) for path in project_files() if path.parts[0] in {"roles", "plugins"} and path.suffix != ".md"]
-    assert [path for path in product if not any(shard.covers(path) for shard in labs)] == []
-    assert [shard.name for shard in labs for page in ROOT.glob("docs/*.md") if shard.covers(f"docs/{page.name}")] == []
+def test_a_change_of_the_collection_or_the_lab_voids_the_pass_of_every_shard():
+    """That includes each default."""
+    parts = {"roles", "plugins", "playbooks", "group_vars", "inventory", "examples", "scripts", "sql_scripts", "lab"}
+    product = [str(path) for path in project_files() if path.parts[0] in parts and path.name != "README.md"]
+    assert [path for path in product if not all(shard.covers(path) for shard in SHARDS)] == []
+
+
+@pytest.mark.parametrize(
+    ("path", "names"),
+    [
+        ("tests/e2e/test_power.py", {"power"}),
+        ("tests/e2e/own/testbed.py", {"own-machines", "own-operations"}),
+        ("docs/bundle.md", {"software"}),
+        ("tests/durations.toml", set()),
+    ],
+)
+def test_a_test_or_a_page_voids_only_the_passes_that_have_used_it(path, names):
+    assert {shard.name for shard in SHARDS if shard.covers(path) and "*" not in shard.uses} == names
 
 
 def test_every_pattern_of_a_shard_matches_a_file():
     paths = [str(path) for path in project_files()]
-    assert {
-        one for one in {one for shard in SHARDS for one in shard.patterns} if not fnmatch.filter(paths, one)
-    } == set()
+    assert {one for one in {one for shard in SHARDS for one in shard.uses} if not fnmatch.filter(paths, one)} == set()
+
+
+def test_a_release_and_each_of_its_shards_stay_within_their_minutes():
+    """Split a shard that has grown. If the sum has, delete a repetition, or move a shard to `extended`."""
+    durations = read_durations(ROOT)
+    assert durations["measured"].keys() & durations["estimated"].keys() == set()
+    listed = durations["measured"] | durations["estimated"]
+    assert listed.keys() <= {shard.name for shard in SHARDS}
+    minutes = {shard.name: listed[shard.name] for shard in RELEASE}
+    assert {name: value for name, value in minutes.items() if value > MOST_MINUTES_OF_A_SHARD} == {}
+    assert sum(minutes.values()) <= MOST_MINUTES_OF_A_RELEASE
+
+
+def test_the_table_of_environments_names_the_shards_of_a_release_that_have_each():
+    page = (ROOT / "docs/development.md").read_text(encoding="utf-8")
+    table = page.partition("| environment | shards |\n| --- | --- |\n")[2].partition("\n\n")[0]
+    listed = {name: set(re.findall(r"`(.+?)`", cell)) for name, cell in re.findall(r"\| (.+) \| (.+) \|", table)}
+    assert listed == {name: {one.name for one in RELEASE if has(one)} for name, has in ENVIRONMENTS.items()}
+    assert all(listed.values())
+
+
+MODULE = """
+import pytest
+
+@pytest.fixture(scope="module")
+def lab(shared):
+    return shared.get("key", lambda stack: [])
+
+def test_start(lab):
+    assert lab == {inherited}
+    lab.append("{name}")
+
+def test_middle():
+    assert "{name}" != "b"
+
+def test_end():
+    pass
+"""
+
+
+@pytest.mark.slow
+def test_a_failure_ends_its_module_and_the_next_one_gets_a_new_lab(tmp_path):
+    for name, inherited in {"a": [], "b": ["a"], "c": []}.items():
+        (tmp_path / f"test_{name}.py").write_text(MODULE.format(name=name, inherited=inherited), encoding="utf-8")
+    plugins = ["-p", "tests.conftest", "-p", "tests.e2e.conftest"]
+    command = [sys.executable, "-m", "pytest", "--verbose", f"--rootdir={tmp_path}", *plugins, str(tmp_path)]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    outcomes = re.findall(r"::test_\w+ ([A-Z]+)", done.stdout)
+    assert outcomes == [*["PASSED"] * 4, "FAILED", "SKIPPED", *["PASSED"] * 3], done.stdout + done.stderr

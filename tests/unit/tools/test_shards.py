@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+import tomllib
 
 import psutil
 import pytest
@@ -37,7 +38,6 @@ def checkout(tmp_path):
     for name, text in {
         "Makefile": MAKEFILE,
         "tests/shards.toml": TABLE,
-        "tests/areas.toml": 'code = ["code/*"]',
         ".gitignore": "/build/\n",
     }.items():
         (directory / name).write_text(text)
@@ -209,15 +209,43 @@ def test_the_tasks_that_no_pass_of_any_clone_or_commit_has_executed_are_listed(c
     assert unrun_tasks(moved)[:-1] == [*never, "roles/one/tasks/main.yml: Preview (only in check mode)"]
 
 
-def test_only_a_covered_file_affects_a_shard_and_voids_its_pass(checkout):
-    (checkout / "tests/shards.toml").write_text('good = {make = ["good"], covers = ["code"]}\n')
-    (checkout / "code").mkdir()
-    assert shards(checkout, "run")[0] == 0
-    for name, affected in (("page.md", []), ("code/README.md", []), ("code/prüfung.py", ["good"])):
+def test_each_launch_is_logged_also_if_it_is_killed_and_its_shard_fails(checkout):
+    task = 'ansible.builtin.command: "{{ command }}", tags: [b]'
+    (checkout / "play.yml").write_text(f"- {{hosts: localhost, gather_facts: false, tasks: [{{{task}}}]}}\n")
+    run = "ANSIBLE_CONFIG=ansible.cfg ansible-playbook -i localhost, -c local play.yml"
+    killed = f'sh -c \'exec env {run} -e "command=\\"kill -KILL $$$$\\""\''
+    (checkout / "ansible.cfg").touch()
+    (checkout / "Makefile").write_text(f"bad: ; {run} --check --tags b,a --skip-tags c -e command=true && {killed}\n")
+    assert shards(checkout, "run", "bad")[0] == 1
+    _heading, *launches = (line.split("\t") for line in (checkout / "build/bad.launches.tsv").read_text().splitlines())
+    assert sorted(one[2:] for one in launches) == [["play.yml", "a,b", "c", "check"], ["play.yml", "all", "", "run"]]
+    assert all(0 < float(one[1]) < 60 for one in launches)
+
+
+def test_a_pass_replaces_an_estimate_and_nothing_else_does(checkout):
+    file = checkout / "tests/durations.toml"
+    file.write_text("measured = {stuck = 2.5}\nestimated = {good = 7, bad = 9}\n")
+    shards(checkout, "run", "quick")
+    (record,) = (checkout.parent / "state/lambdafs-shards/good").iterdir()
+    record.write_text("90\n")
+    assert shards(checkout, "durations")[0] == 0
+    assert tomllib.loads(file.read_text()) == {"measured": {"good": 1.5, "stuck": 2.5}, "estimated": {"bad": 9}}
+
+
+def test_only_the_table_selects_the_environment_and_another_one_voids_the_pass(checkout, monkeypatch):
+    monkeypatch.setenv("LAMBDAFS_ACCELERATOR", "off")
+    (checkout / "Makefile").write_text('good: ; @echo "[$$LAMBDAFS_LAB_VM] [$$LAMBDAFS_ACCELERATOR]"\n')
+    table = checkout / "tests/shards.toml"
+    table.write_text('good = {make = ["good"], environment = {LAMBDAFS_LAB_VM = "debian13"}}\n')
+    assert "[debian13] []" in shards(checkout, "run")[1]
+    table.write_text('good = {make = ["good"]}\n')
+    assert shards(checkout, "status")[0] == 1
+
+
+def test_a_page_or_another_test_voids_a_pass_only_if_the_shard_uses_it(checkout):
+    (checkout / "tests/shards.toml").write_text('good = {make = ["good"], uses = ["docs/used.md"]}\n')
+    for name, code in (("docs/page.md", 0), ("tests/e2e/test_other.py", 0), ("docs/used.md", 1), ("roles/prüfung", 1)):
+        assert shards(checkout, "resume")[0] == 0
+        (checkout / name).parent.mkdir(exist_ok=True)
         (checkout / name).touch()
-        assert json.loads(shards(checkout, "list", "--since", "HEAD")[1]) == affected
-        assert shards(checkout, "status")[0] == len(affected)
-    code, output = shards(checkout, "run", "--since", "mian")
-    assert code == 1
-    assert "mian" in output
-    assert runs(checkout) == 1
+        assert shards(checkout, "status")[0] == code, name
