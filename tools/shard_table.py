@@ -80,5 +80,7 @@ def _test_files(root: Path, selectors: Sequence[str]) -> list[str]:
             for package, names in _IMPORT.findall(text):
                 base = package.replace(".", "/")
                 used |= {f"{base}.py", *(f"{base}/{name.strip()}.py" for name in names.split(","))}
+            if '"docs/{' in text:  # the page's name is computed
+                used |= {str(page.relative_to(root)) for page in root.glob("docs/*.md")}
             found.extend(path for path in used - set(found) if (root / path).is_file())
     return found
