@@ -1,7 +1,4 @@
-"""The steps of "A lost control node without a backup" in docs/backup.md.
-
-This module continues with the deployment of test_spare_hosts.py, and removes it.
-"""
+"""The steps of "A lost control node without a backup" in docs/backup.md. The test removes its deployment."""
 
 from __future__ import annotations
 
@@ -11,6 +8,9 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.record import read_record
 
 from tests.e2e.harness.journals import failing
+from tests.e2e.own.long_lived import own_deployment, own_machines
+
+__all__ = ["own_deployment", "own_machines"]
 
 pytestmark = pytest.mark.e2e
 
@@ -40,7 +40,8 @@ def test_a_new_control_node_takes_a_backup_and_tears_down(own_deployment):
     result = user.shell(
         "ansible-playbook -i inventory/own playbooks/restore.yml --tags state -e confirm_lost_state=lambdafs", "-vvv"
     ).succeeded()
-    assert (result.changed_hosts.keys(), lost[0].decode().strip() in result.output) == ({"localhost"}, False)
+    assert result.changed_hosts.keys() == {"localhost"}
+    assert lost[0].decode().strip() not in result.output
     assert [(user.state_dir / name).read_bytes() for name in SECRETS] == lost
     assert identity(read_record(user.state_dir), listed) == identity(record, listed)
 

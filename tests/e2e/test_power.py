@@ -1,6 +1,6 @@
 """A whole deployment that is switched off and on again, and gets another certificate, key and chart: it loses nothing.
 
-The tests of this module continue with the deployment of test_deadline.py. They build on each other, in file order.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -43,6 +43,8 @@ WITH_INSTANCE_STORE = "m5d.large"
 def site(switched: Site) -> Site:
     """A deployment with a client and a NameNode of HopsFS, which came by counts that later runs do not give."""
     switched.settings += ("lambdafs_stop_after=never",)  # a deadline excludes instance stores
+    counts = (f"lambdafs_{tier}_count=1" for tier in ("client", "hopsfs_namenode", "eks_invoker"))
+    switched.play("site.yml", *extra_vars(*counts)).succeeded()
     return switched
 
 
@@ -248,7 +250,8 @@ def test_openwhisk_is_upgraded_to_a_chart_from_git_once(site: Site, tmp_path: Pa
     assert len(platform.revisions()) == len(before) + 1
     assert platform.versions() == actions
     again = site.play(UPGRADE, "--tags", "openwhisk", *settings).unchanged()
-    assert ("openwhisk-1.0.1" in again.text, commit[:12] in again.text) == (False, True)
+    assert "openwhisk-1.0.1" not in again.text
+    assert commit[:12] in again.text
 
 
 def test_the_zookeeper_of_upstreams_ami_is_upgraded_after_a_backup(site: Site, tmp_path: Path) -> None:

@@ -12,7 +12,6 @@ import pymysql
 import pytest
 from pymysql.constants import ER
 
-from tests.e2e.aws.resource_counts import resource_counts
 from tests.e2e.harness import releases
 from tests.e2e.harness.journals import failing
 from tests.e2e.harness.lab_under_test import wait_for
@@ -98,7 +97,9 @@ def test_both_passwords_are_accepted_until_every_client_has_the_new_one(site: Si
     # The second check comes before the old password is discarded: a module that had started that would finish
     assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=Task("Plan the SQL node"))
     new = password_file(site).read_text(encoding="ascii")
-    assert (old != new, accepts_password(site, old), accepts_password(site, new)) == (True, True, True)
+    assert old != new
+    assert accepts_password(site, old)
+    assert accepts_password(site, new)
     site.shell("ansible-playbook playbooks/renew.yml").succeeded()
     assert password_file(site).read_text(encoding="ascii") == new
     assert (accepts_password(site, old), accepts_password(site, new)) == (False, True)
@@ -232,9 +233,3 @@ def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: 
     site.play(UPGRADE, *given).unchanged()
     assert processes(site) == after
     assert list(backups.glob("2*")) == [backup]
-
-
-def test_teardown_leaves_nothing(site: Site) -> None:
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert not resource_counts(site.client("ec2"))
-    assert not password_file(site).exists()
