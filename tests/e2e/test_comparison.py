@@ -1,4 +1,4 @@
-"""Follows docs/comparison.md, for builds that are deployed and measured one after the other."""
+"""Follows docs/variants.md, for builds that are deployed and measured one after the other."""
 
 from __future__ import annotations
 

@@ -160,7 +160,8 @@ def test_site_has_no_secret_on_a_command_line_or_in_a_readable_file(site, first_
     assert any("helm" in line for line in seen)
     of_java = "|".join(map(planted.secret, planted.ON_A_COMMAND_LINE))
     lines, count = re.subn(of_java, "", "\n".join(seen))
-    assert (count > 0, list(site.recording.found_in("command lines", lines))) == (True, [])
+    assert count > 0
+    assert list(site.recording.found_in("command lines", lines)) == []
     root = site.state.parents[1]
     readable = [path for path in root.rglob("*") if path.is_file() and path.stat().st_mode & 0o077]
     files = [path for path in readable if "journals" not in path.parts]  # the last test reads those
@@ -272,7 +273,9 @@ def test_an_experiment_with_one_system_ends_with_its_figure(site):
     ((system, clients, throughput),) = [
         (row["system"], row["clients"], float(row["throughput_ops_per_s"])) for row in table(site, "my")
     ]
-    assert (system, clients, throughput > 0) == ("lambdafs", "0", True)
+    assert system == "lambdafs"
+    assert clients == "0"
+    assert throughput > 0
     assert float(table(site, "my")[0]["invocations"]) > 0
     assert has_figure(site, "my")
     assert not any(can_upgrade(site, vm) for vm in (DRIVER, MANAGER))

@@ -1,30 +1,23 @@
-"""Follows docs/variants.md and docs/comparison.md: one command compares builds, and continues after a failure.
+"""Follows docs/variants.md: one command compares builds, and continues after a failure.
 
-The last test has a deployment of its own. The others build on each other, in the order in which they stand.
+The tests build on each other, in the order in which they stand.
 """
 
 from __future__ import annotations
 
-import csv
 import json
-import os
 import re
-import sys
 from contextlib import nullcontext
-from pathlib import Path
 
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.staged_files import STAGE
 
-from tests.e2e.aws.deadline import ADMINISTRATOR
-from tests.e2e.aws.resource_counts import resource_counts
 from tests.e2e.aws.scaling import CLIENTS, group_sizes, identities, running
 from tests.e2e.harness.faults import play_with_fault
 from tests.e2e.harness.journals import failing
 from tests.e2e.harness.result import Task
-from tests.e2e.harness.shell import run
-from tests.e2e.harness.site import CHECKOUT, SHORT_DRAIN, running_site
+from tests.e2e.harness.site import CHECKOUT
 from tests.e2e.services.builds import deployed_jar, write_bundle, write_jar
 from tests.e2e.services.drivers import driver_properties, on_driver
 from tests.e2e.services.experiments import EXPERIMENT, FEW_FILES, results, save_experiment, table
@@ -38,10 +31,6 @@ PROPERTY = "serverless.http.batch-size"
 COMPARE = ("-e", "experiment_file=compare.yml")
 RUN_STARTS = Task("Record the start time")
 SMALL = "clients: 1\naxis: {threads: [2]}\nrepetitions: 1\nwarmups: 0\nsettings: {operations: 4, trials: 1}\n"
-
-
-def page(name):
-    return (CHECKOUT / f"docs/{name}.md").read_text(encoding="utf-8")
 
 
 def deployment(site):
@@ -62,7 +51,7 @@ def before(site):
 @pytest.fixture(scope="module")
 def content(site):
     """The manual's file with a small load. `mine` has slow NameNodes, and `g1` slow clients too."""
-    (text,) = re.findall(r"```yaml\n(.*?)```", page("variants"), re.S)
+    (text,) = re.findall(r"```yaml\n(.*?)```", (CHECKOUT / "docs/variants.md").read_text(encoding="utf-8"), re.S)
     content = yaml.safe_load(text) | yaml.safe_load(SMALL + FEW_FILES)
     bundle = write_bundle(site.state_root / "my-build", DELAY_MS, DELAY_MS)
     content["variants"]["g1"] |= {"software": str(bundle), "settings": {"operations": 2}}
@@ -114,51 +103,3 @@ def test_each_variant_ran_its_own_software_and_properties(site):
     assert [manifest(site, row)["outcome"]["properties"].get(PROPERTY) == "16" for row in measured] == [0, 1, 0]
     pairs = {(line["series"], line["baseline"]) for line in table(site, "compare", "ratios.csv")}
     assert pairs >= {("λFS, mine", "λFS, baseline"), ("λFS, g1", "λFS, baseline"), ("λFS, g1", "HopsFS, g1")}
-
-
-def type_lines(site, pattern):
-    """Run the lines of the step-by-step page that begin with this pattern."""
-    lines = re.findall(rf"^(?:{pattern}).*", page("comparison"), re.MULTILINE)
-    assert lines
-    return run(["bash", "-ec", "\n".join(lines)], site.checkout, site.environment).succeeded()
-
-
-def test_a_change_is_measured_and_published_step_by_step(tmp_path):
-    with running_site("change", tmp_path, "lambdafs_zookeeper_count=1", SHORT_DRAIN) as site:
-        path = os.pathsep.join([str(Path(sys.executable).parent), site.environment["PATH"]])
-        site.environment |= {"HOME": str(tmp_path), "PATH": path}
-        change = tmp_path / "change"
-        type_lines(site, 'mkdir |cp "[$]LAMBDAFS|echo ')
-        write_jar(change / "mine.jar", DELAY_MS)
-        site.shell("ansible-playbook site.yml", environment=ADMINISTRATOR).succeeded()
-        site.shell(
-            "ansible-playbook playbooks/namenode_jar.yml -e eks_openwhisk_namenode_jar=~/change/mine.jar",
-            environment=ADMINISTRATOR,
-        ).succeeded()
-
-        (text,) = re.findall(r"```yaml\n(.*?)```", page("comparison"), re.S)
-        content = yaml.safe_load(text) | yaml.safe_load(FEW_FILES) | {"repetitions": 2}
-        content["settings"]["operations"] = 2
-        (change / "compare.yml").write_text(yaml.safe_dump(content, sort_keys=False), encoding="utf-8")
-        assert "4 of 4 runs" in type_lines(site, "python scripts/check.py").text
-        site.shell(
-            "ansible-playbook playbooks/experiment.yml -e experiment_file=~/change/compare.yml"
-            " -e experiment_dir=~/change/results",
-            environment=ADMINISTRATOR,
-        ).succeeded()
-
-        type_lines(site, "python scripts/draw.py ~")
-        with (change / "published/ratios.csv").open(encoding="utf-8", newline="") as lines:
-            (ratio,) = (line for line in csv.DictReader(lines) if line["metric"] == "throughput_ops_per_s")
-        assert (ratio["series"], ratio["baseline"], ratio["runs"]) == ("λFS, mine", "λFS, baseline", "2")
-        assert float(ratio["ci_low"]) < float(ratio["ratio"]) < 1
-        jars = {jar.read_bytes() for jar in change.glob("published/repeat/jars/*")}
-        assert jars == {jar.read_bytes() for jar in change.glob("*.jar")}
-
-        site.shell("ansible-playbook playbooks/stop.yml", environment=ADMINISTRATOR).succeeded()
-        assert running(site) == []
-        site.shell("ansible-playbook playbooks/start.yml", environment=ADMINISTRATOR).succeeded()
-        site.shell(
-            "ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs", environment=ADMINISTRATOR
-        ).succeeded()
-        assert not resource_counts(site.client("ec2"))

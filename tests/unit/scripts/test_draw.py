@@ -69,7 +69,9 @@ def test_the_documented_commands_draw_the_results(tmp_path):
     assert (tmp_path / "results/compare/ratios.txt").read_text(encoding="utf-8") in done.stdout
     assert (tmp_path / "results/compare/figure.png").read_bytes().startswith(b"\x89PNG")
     figure = (tmp_path / "paper/figure.svg").read_text(encoding="utf-8")
-    assert ("λFS with batching" in figure, "λFS, baseline" in figure, "modified" in figure) == (True, True, False)
+    assert "λFS with batching" in figure
+    assert "λFS, baseline" in figure
+    assert "modified" not in figure
     assert column(tmp_path / "both", "experiment") == ["compare", "compare", "again"]
     assert column(tmp_path / "published", "latency_p99_ms") == column(tmp_path / "drawn", "latency_p99_ms")
     assert set(column(tmp_path / "drawn", "missing")) == {""}
@@ -88,8 +90,10 @@ def test_the_installed_collection_without_matplotlib_writes_the_tables_keeps_the
     (tmp_path / "my results/matplotlib.py").write_text("raise ImportError", encoding="utf-8")
     environment = {"PYTHONPATH": str(tmp_path / "my results"), "PYTHONIOENCODING": "ascii"}
     done = shell(f"python {installed}/scripts/draw.py .", directory, tmp_path, **environment)
-    assert (done.returncode, str(installed / "requirements-figures.txt") in done.stderr) == (1, True), done.stderr
-    assert ("against HopsFS" in done.stdout, (directory / "panels/a.pdf").exists()) == (True, True)
+    assert done.returncode == 1, done.stderr
+    assert str(installed / "requirements-figures.txt") in done.stderr, done.stderr
+    assert "against HopsFS" in done.stdout
+    assert (directory / "panels/a.pdf").exists()
     assert column(directory, "loaded_deployments") == ["2", "20", "", ""]
 
 
@@ -111,7 +115,9 @@ def test_a_copy_without_logs_and_samples_gives_the_same_files_with_any_matplotli
 
 def test_a_python_without_ansible_is_named(tmp_path):
     done = shell("python -S scripts/draw.py .", ROOT, tmp_path)
-    assert (done.returncode, "pip install ansible" in done.stderr, "Traceback" in done.stderr) == (1, True, False)
+    assert done.returncode == 1
+    assert "pip install ansible" in done.stderr
+    assert "Traceback" not in done.stderr
 
 
 def test_a_renamed_copy_has_the_tables_and_prices_of_the_experiment(tmp_path, main, monkeypatch, capsys):
@@ -192,7 +198,8 @@ def test_the_results_of_each_release_keep_their_runs_and_numbers(tmp_path, main,
     directory = unpack(release, tmp_path) / "small"
     names = ("run", "operation", "throughput_ops_per_s", "servers_usd_per_hour", "usd_per_million_ops")
     before = [column(directory, name) for name in names]
-    assert (len(before[0]), all(before[-1])) == (4, True)
+    assert len(before[0]) == 4
+    assert all(before[-1])
     assert main(directory) is None
     assert [column(directory, name) for name in names] == before
     # In the first format, HopsFS ran with its cache

@@ -254,7 +254,9 @@ def test_the_published_file_of_an_earlier_release_is_an_experiment(tmp_path, mai
     content = (tmp_path / "copy/repeat/experiment.yml").read_bytes()
     prepare, variants = map(read_experiment(content, "mine.yml").get, ("prepare", "variants"))
     assert variants == {"baseline": {}, "mine": {"jar": "omitted"}}
-    assert (prepare["subtree_root"], prepare["threads"], b"node7" in content) == ("/benchmark", 2, False)
+    assert prepare["subtree_root"] == "/benchmark"
+    assert prepare["threads"] == 2
+    assert b"node7" not in content
 
 
 def test_the_copy_repeats_the_same_builds(tmp_path, main):
@@ -268,7 +270,8 @@ def test_the_copy_repeats_the_same_builds(tmp_path, main):
         with (author.repeat / name).open("a", encoding="utf-8") as stream:
             stream.write("# ask alice\n")
     assert main(author.repeat.parent, "--publish", copy) is None
-    assert ("alice" in str(contents(copy)), b"repeat/README.md: " in contents(copy)["omitted.txt"]) == (False, True)
+    assert "alice" not in str(contents(copy))
+    assert b"repeat/README.md: " in contents(copy)["omitted.txt"]
     assert colleague.plan(copy / "repeat/experiment.yml")["definition"] == read_definition(copy)
 
 
@@ -288,7 +291,8 @@ def test_a_later_copy_replaces_only_the_files_of_the_last_one(tmp_path, main):
     (copy / "notes.txt").write_text("mine", encoding="utf-8")
     shutil.rmtree(source / "runs/run-001")
     assert main(source, "--publish", copy) is None
-    assert (column(copy, "build_label"), (copy / "runs/run-001").exists()) == (["baseline"], False)
+    assert column(copy, "build_label") == ["baseline"]
+    assert not (copy / "runs/run-001").exists()
     (copy / "ratios.txt").write_text("edited", encoding="utf-8")
     before = contents(copy)
     assert "has its own or an edited ratios.txt" in main(measure(source, ONE_RUN, "modified"), "--publish", copy)

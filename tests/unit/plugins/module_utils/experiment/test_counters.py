@@ -96,7 +96,8 @@ def hits(directory):
     """The value, or the key of the reason for which there is none. The run's summary is stored."""
     (result,) = read_results(directory)
     value, gaps = result.metrics["hits"], result.metric_gaps
-    assert (result.summary.missing(), bool(gaps)) == ([], value is None)
+    assert result.summary.missing() == []
+    assert bool(gaps) == (value is None)
     store_summaries(new_summaries([result]))
     return {text: key for key, text in GAPS.items()}[gaps["hits"]] if gaps else value
 

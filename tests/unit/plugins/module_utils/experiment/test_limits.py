@@ -75,7 +75,8 @@ def test_without_write_only_deployments_a_write_loads_all(stored):
 
 def test_a_run_that_did_not_count_each_deployment_has_no_number(stored):
     rows = stored("{mkdir: {spread: same}}", deployment_peaks=None)
-    assert (rows[0].deployments_at_limit, "at limit" in printed(rows)) == (None, False)
+    assert rows[0].deployments_at_limit is None
+    assert "at limit" not in printed(rows)
     assert "all NameNodes at their peak: λFS 40." in caption(rows)
     assert "mkdir had one parent directory, which one deployment" in caption(rows)
 
@@ -135,7 +136,8 @@ def test_the_caption_names_the_saturated_points():
 )
 def test_only_a_run_that_could_scale_out_is_said_not_to(columns, could_scale_out):
     rows = runs(1, scaled_out=False, peak_namenodes=4, **columns)
-    assert ("never scaled out" in caption(rows), "no scale-out" in printed(rows)) == (could_scale_out,) * 2
+    assert ("never scaled out" in caption(rows)) == could_scale_out
+    assert ("no scale-out" in printed(rows)) == could_scale_out
 
 
 def test_a_limit_of_1_is_stated_unless_the_axis_shows_it():
@@ -157,5 +159,7 @@ def test_the_captions_of_the_workload_describe_their_own_figure(tmp_path):
     first, *others = read(workload(tmp_path / "one"))
     files = workload_images([first, replace(first, row=replace(first.row, evictions=3)), *others])
     latency, timeline = (files[f"{name}-caption.txt"].decode() for name in ("latency", "timeline"))
-    assert ("evicted" in latency, "evicted" in timeline) == (True, False)
-    assert ("offered load" in latency, "offered load" in timeline) == (False, True)
+    assert "evicted" in latency
+    assert "evicted" not in timeline
+    assert "offered load" not in latency
+    assert "offered load" in timeline

@@ -81,7 +81,8 @@ def test_a_tier_without_samples_in_one_run_allows_no_verdict():
     rows = runs(200, cpu_namenodes_percent=20, **idle) + runs(200, **idle) + runs(100, system="hopsfs")
     assert table(rows)[0]["saturated"] == ""
     busy = runs(200, **idle | {"cpu_clients_percent": 97}) + runs(100, system="hopsfs")
-    assert (table(busy)[0]["saturated"], "only the clients" in ratio_tables(busy)["txt"]) == ("clients", False)
+    assert table(busy)[0]["saturated"] == "clients"
+    assert "only the clients" not in ratio_tables(busy)["txt"]
 
 
 @pytest.mark.parametrize("latency", [None, 0.0])

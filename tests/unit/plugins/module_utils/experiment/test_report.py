@@ -187,7 +187,8 @@ def test_each_panel_with_data_is_a_pdf_of_one_column_without_a_caption(tmp_path:
     assert [len(axes.containers) for axes in experiment_figure.figure_of(rows).axes] == [2] * 4
     for content in panels.values():
         assert b"/MediaBox [ 0 0 237.6 " in content
-        assert (b"/FontFile2" in content, b"/Type3" in content) == (True, False)
+        assert b"/FontFile2" in content
+        assert b"/Type3" not in content
     assert files["figure-caption.txt"].decode().splitlines()[:2] == [
         "Not representative of λFS or HopsFS: a fake",
         (

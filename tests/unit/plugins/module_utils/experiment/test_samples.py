@@ -90,7 +90,9 @@ def test_a_log_that_lacks_a_line_in_its_middle_is_not_reduced(tmp_path, name, ha
     lines = (run / name).read_bytes().splitlines(keepends=True)
     (run / name).write_bytes(b"".join(lines[:2] + lines[3:]))
     found = reduced(run)
-    assert (bool(found.trials()), found.load(), bool(found.latencies())) == (has_trials, None, True)
+    assert bool(found.trials()) == has_trials
+    assert found.load() is None
+    assert found.latencies()
     assert found.missing() == [f"{name} differs from the file that the run collected"]
 
 
@@ -101,7 +103,8 @@ def test_a_summary_of_release_0_10_with_too_few_samples_is_rejected_and_then_rep
     file = min(run.rglob("READ.txt"))
     file.rename(tmp_path / "away")
     as_release_0_10_reduced(run, monkeypatch)
-    assert (reduced(run).latencies(), "summary.json" in reduced(run).missing()[0]) == (None, True)
+    assert reduced(run).latencies() is None
+    assert "summary.json" in reduced(run).missing()[0]
     (tmp_path / "away").rename(file)
     assert reduced(run).latencies() == expected
     shutil.rmtree(run / "random_workload_data")

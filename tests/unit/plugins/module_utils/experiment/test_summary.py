@@ -126,7 +126,8 @@ def test_a_damaged_file_changes_no_number_and_loses_none(originals, tmp_path_fac
             try:
                 report = draw_report([directory], directory)
             except ExperimentError as error:
-                assert (file.parent.name in str(error), file.name in str(error)) == (True, True)
+                assert file.parent.name in str(error)
+                assert file.name in str(error)
                 assert files(directory) == before
                 return
             report.write()
@@ -176,7 +177,8 @@ def test_figures_that_are_all_that_is_left_of_the_samples_are_kept_until_those_r
         file.unlink()
     draw_report([earlier], earlier).write()
     for name in ("panels/a.pdf", "latency.png"):
-        assert ((earlier / name).exists(), (earlier / "earlier/1" / name).read_text(encoding="utf-8")) == (False, name)
+        assert not (earlier / name).exists()
+        assert (earlier / "earlier/1" / name).read_text(encoding="utf-8") == name
     shutil.copytree(originals[1] / "runs", earlier / "runs", dirs_exist_ok=True)
     draw_report([earlier], earlier).write()
     assert (cells(earlier), len(list(earlier.glob("earlier/*")))) == (cells(originals[0]), 1)
@@ -228,7 +230,8 @@ def test_results_that_git_has_converted_are_the_same(originals, earlier):
         for file, content in files(directory).items():
             file.write_bytes(content.replace(b"\n", b"\r\n"))
         draw_report([directory], directory).write()
-        assert (cells(directory), (directory / "earlier").exists()) == (cells(originals[0]), False)
+        assert cells(directory) == cells(originals[0])
+        assert not (directory / "earlier").exists()
 
 
 def test_read_only_results_are_drawn_elsewhere(originals, earlier, tmp_path, monkeypatch):
@@ -237,7 +240,8 @@ def test_read_only_results_are_drawn_elsewhere(originals, earlier, tmp_path, mon
 
     monkeypatch.setattr(results, "write_result", read_only)
     notice = draw_report([earlier], tmp_path / "output").write()
-    assert ("8 of 8 summaries" in notice, cells(tmp_path / "output")) == (True, cells(originals[0]))
+    assert "8 of 8 summaries" in notice
+    assert cells(tmp_path / "output") == cells(originals[0])
 
 
 def test_a_run_is_reduced_once_and_its_progress_line_reads_no_raw_file(earlier, monkeypatch):
