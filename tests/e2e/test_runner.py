@@ -1,6 +1,7 @@
 """A deployment that jobs of AWX and a laptop share, from the first run to the teardown.
 
-The tests of this module share one lab, build on each other, and run in file order.
+The tests of this module share one lab, build on each other, and run in file order. If LAMBDAFS_AWX_IMAGE names a local
+image that was built from execution-environment.yml, each job runs in a container of that image.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import signal
 import subprocess
 from collections.abc import Iterator
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 from unittest.mock import ANY
 
@@ -22,9 +24,10 @@ from tests.e2e.aws.scaling import running
 from tests.e2e.harness.checkouts import copy_checkout
 from tests.e2e.harness.journals import failing
 from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Task
 from tests.e2e.harness.site import CLUSTER, Site, kill_tree, running_site
 from tests.e2e.services.awx_api import running_controller
-from tests.e2e.services.awx_jobs import Awx, Job, login
+from tests.e2e.services.awx_jobs import Awx, Job, in_image, login
 from tests.e2e.services.database import MANAGER
 
 pytestmark = pytest.mark.e2e
@@ -52,7 +55,8 @@ SERVER = "lambdafs-zookeeper-0"
 DATA_NODE = "ndb-datanode-type1-0"
 SHARED = ("-e", "lambdafs_state_store=parameter_store")
 OF_THE_LAB = {
-    "eks_openwhisk_chart_git": "{{ eks_openwhisk_chart_git }}",
+    # Git does not clone a plain path that another user owns
+    "eks_openwhisk_chart_git": "file://{{ eks_openwhisk_chart_git }}",
     "ndb_common_archive": "",
     "ndb_common_archive_checksum": "",
 }
@@ -81,9 +85,14 @@ def awx(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Awx]:
         }
         laptop = replace(site, environment=site.environment | login(address))
         laptop.play("playbooks/awx.yml", "-e", json.dumps(given)).succeeded()
-        # The lab's PATH has the Helm that an execution environment has
-        of_the_lab = {name: site.environment[name] for name in ("AWS_ENDPOINT_URL", "PATH")}
-        yield Awx(controller, project, directory, of_the_lab)
+        endpoint = {"AWS_ENDPOINT_URL": site.environment["AWS_ENDPOINT_URL"]}
+        if image := os.environ.get("LAMBDAFS_AWX_IMAGE"):
+            chart = Path(site.environment["LAMBDAFS_LAB_STATE"], "openwhisk-deploy-kube")
+            container = in_image(image, site.environment["CONTAINERS_CONF"], chart)
+            yield Awx(controller, project, directory, endpoint, container)
+        else:
+            # The lab's PATH has the Helm that an execution environment has
+            yield Awx(controller, project, directory, endpoint | {"PATH": site.environment["PATH"]})
 
 
 def parameters(site: Site) -> dict[str, str]:
@@ -172,6 +181,16 @@ def test_the_workflow_adds_eks_and_openwhisk(site: Site, awx: Awx) -> None:
     job = awx.run_workflow("deploy", **WITH_OPENWHISK).succeeded()
     assert changes_by_vm(job, "driver_lambdafs")
     assert [name for name in state(site) if name.startswith("state/openwhisk/")]
+
+
+def test_the_status_job_reaches_every_tier(awx: Awx) -> None:
+    job = awx.launch("status", status_format="json").succeeded()
+    report = json.loads(job.printed(Task("Print the deployment status")))
+    assert report["problems"] == []
+    assert [server["mode"] for server in report["zookeeper"]["servers"]] == ["standalone"]
+    assert "started" in {node["state"] for node in report["ndb"]["nodes"]}
+    assert report["openwhisk"]["release"]["status"] == "deployed"
+    assert len(report["openwhisk"]["deployments"]) == 1
 
 
 @failing("ndb-datanode")

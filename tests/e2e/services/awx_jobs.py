@@ -10,7 +10,7 @@ import os
 import shlex
 import shutil
 import subprocess
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,6 +19,7 @@ from typing import Any
 
 import ansible_runner  # type: ignore[import-untyped]
 
+from tests.e2e.harness.result import Task
 from tests.e2e.harness.site import program
 from tests.e2e.services.awx_api import SYSTEM_ADMIN, Controller
 
@@ -32,7 +33,7 @@ ALWAYS = {
 """Extra variables that AWX gives to every job, some of them."""
 IDENT = "1"
 _NOT_COPIED = shutil.ignore_patterns(".git")
-CONTAINER = ("unshare", "--pid", "--fork", "--kill-child", "--mount-proc")
+UNSHARE = ("unshare", "--pid", "--fork", "--kill-child", "--mount-proc")
 """Runs a program whose children end with it, as those of a container do."""
 
 
@@ -65,6 +66,11 @@ class Job:
         (counted,) = self._event_data("playbook_on_stats")
         return dict(counted["artifact_data"])
 
+    def printed(self, task: Task) -> str:
+        """The message of a task that ran on one host."""
+        (found,) = [one for one in self._event_data("runner_on_ok") if one["task"] == task.name]
+        return str(found["res"]["msg"])
+
     def _event_data(self, event: str) -> list[dict[str, Any]]:
         return [one["event_data"] for one in self.events if one["event"] == event]
 
@@ -79,15 +85,36 @@ def login(address: str) -> dict[str, str]:
     return {"CONTROLLER_HOST": address, "CONTROLLER_OAUTH_TOKEN": SYSTEM_ADMIN}
 
 
+def in_image(image: str, containers_conf: str, *shared: Path) -> list[str]:
+    """The command that runs a program in a new container, as the image's own user, like a pod of AWX.
+
+    The container has this machine's network and host names, and can read the `shared` paths.
+    """
+    volumes = [f"--volume={path}:{path}:ro" for path in (Path("/etc/hosts"), *shared)]
+    options = ["--rm", "--interactive", "--pull=never", "--log-driver=none", "--network=host", *volumes]
+    return ["env", f"CONTAINERS_CONF={containers_conf}", "podman", "run", *options, image]
+
+
 class Awx:
     """Runs the inventory source and the job templates of the deployment `lambdafs`."""
 
-    def __init__(self, controller: Controller, project: Path, directory: Path, endpoint: Mapping[str, str]) -> None:
-        """`project` has the files of the repository, and `endpoint` the variables that select the emulated AWS."""
+    def __init__(
+        self,
+        controller: Controller,
+        project: Path,
+        directory: Path,
+        endpoint: Mapping[str, str],
+        container: Sequence[str] = (),
+    ) -> None:
+        """`project` has the files of the repository, and `endpoint` the variables that select the emulated AWS.
+
+        `container` is a command from `in_image`. Without it, jobs use the programs of the tests' environment.
+        """
         self._controller = controller
         self._project = project
         self._directory = directory
         self._endpoint = endpoint
+        self._container = container
         self._hosts: dict[str, Any] = {}
 
     @property
@@ -101,12 +128,13 @@ class Awx:
         # Ansible ignores the variable for the collections that AWX sets
         environment |= {"ANSIBLE_INVENTORY_UNPARSED_FAILED": "True", "ANSIBLE_COLLECTIONS_PATHS": "/runner/collections"}
         with self._job_directory() as job_directory:
-            path = job_directory / "job" / "project" / source["source_path"]
+            of_worker = self._worker_directory(job_directory)
+            path = of_worker / "project" / source["source_path"]
             exported = Path("artifacts", IDENT, "output.json")
             command = ["ansible-inventory", "--list", "--export", "-i", path, "--playbook-dir", path.parent]
-            command += ["--output", job_directory / "job" / exported]
+            command += ["--output", of_worker / exported]
             (job_directory / "data" / "args").write_text(shlex.join(map(str, command)), encoding="utf-8")
-            _run(job_directory, json.loads(source["source_vars"]) | environment).succeeded()
+            self._run(job_directory, json.loads(source["source_vars"]) | environment).succeeded()
             self._hosts = json.loads((job_directory / "data" / exported).read_text(encoding="utf-8"))
         self._hosts["_meta"] = {"hostvars": self._hosts["_meta"]["hostvars"]}
         self._controller.merge_variables(self._inventory, self._hosts.setdefault("all", {}).get("vars", {}))
@@ -129,7 +157,7 @@ class Awx:
             of_awx = ALWAYS | {"awx_job_template_name": template["name"]}
             variables.write_text(json.dumps(of_awx | self._controller.extra_vars(template, answers)), encoding="utf-8")
             tags = ["-t", template["job_tags"]] if template["job_tags"] and not playbook else []
-            return _run(
+            return self._run(
                 job_directory,
                 self._environment(credentials),
                 playbook=playbook or template["playbook"],
@@ -167,25 +195,31 @@ class Awx:
             Path(name, "home").mkdir()
             yield Path(name)
 
+    def _worker_directory(self, job_directory: Path) -> Path:
+        """Where the worker unpacks the job."""
+        return Path("/runner") if self._container else job_directory / "job"
 
-def _run(job_directory: Path, environment: dict[str, str], **parameters: Any) -> Job:
-    """Run a job through ansible-runner's transmit, worker and process phases."""
-    common = {"private_data_dir": str(job_directory / "data"), "ident": IDENT, "cancel_callback": lambda: False}
-    sent, returned = job_directory / "sent", job_directory / "returned"
-    with sent.open("wb") as stream:
-        # The content of the files in env/, including the key, is passed only in the stream
-        parameters |= {"envvars": environment, "suppress_env_files": True}
-        ansible_runner.run(streamer="transmit", _output=stream, **common, **parameters)
-    path = os.pathsep.join([str(Path(program("ansible")).parent), os.environ["PATH"]])
-    with sent.open("rb") as given, returned.open("wb") as stream:
-        subprocess.run(
-            [*CONTAINER, program("ansible-runner"), "worker", "--private-data-dir", str(job_directory / "job")],
-            env={"HOME": str(job_directory / "home"), "LANG": "C.UTF-8", "PATH": path},
-            stdin=given,
-            stdout=stream,
-            check=False,  # its exit status is the job's
-        )
-    events: list[dict[str, Any]] = []
-    with returned.open("rb") as stream:
-        done = ansible_runner.run(streamer="process", _input=stream, event_handler=events.append, quiet=True, **common)
-    return Job(done.status, events)
+    def _run(self, job_directory: Path, environment: dict[str, str], **parameters: Any) -> Job:
+        """Run a job through ansible-runner's transmit, worker and process phases."""
+        common = {"private_data_dir": str(job_directory / "data"), "ident": IDENT, "cancel_callback": lambda: False}
+        sent, returned = job_directory / "sent", job_directory / "returned"
+        with sent.open("wb") as stream:
+            # The content of the files in env/, including the key, is passed only in the stream
+            parameters |= {"envvars": environment, "suppress_env_files": True}
+            ansible_runner.run(streamer="transmit", _output=stream, **common, **parameters)
+        path = os.pathsep.join([str(Path(program("ansible")).parent), os.environ["PATH"]])
+        worker = [*self._container, "ansible-runner"] if self._container else [*UNSHARE, program("ansible-runner")]
+        with sent.open("rb") as given, returned.open("wb") as stream:
+            subprocess.run(
+                [*worker, "worker", "--private-data-dir", self._worker_directory(job_directory)],
+                env={"HOME": str(job_directory / "home"), "LANG": "C.UTF-8", "PATH": path},
+                stdin=given,
+                stdout=stream,
+                check=False,  # its exit status is the job's
+            )
+        events: list[dict[str, Any]] = []
+        with returned.open("rb") as stream:
+            done = ansible_runner.run(
+                streamer="process", _input=stream, event_handler=events.append, quiet=True, **common
+            )
+        return Job(done.status, events)
