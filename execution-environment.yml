@@ -1,6 +1,6 @@
 ---
 # A container image to run this collection from, for AWX, ansible-navigator and ansible-runner:
-#   ansible-builder build --tag lambdafs-ee
+#   ansible-builder build --context build/image --tag lambdafs-ee
 # The base image has Python 3.15 and a package of Helm. The Python packages have the versions of requirements.txt.
 version: 3
 images:
