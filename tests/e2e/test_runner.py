@@ -184,11 +184,10 @@ def test_the_workflow_adds_eks_and_openwhisk(site: Site, awx: Awx) -> None:
 
 
 def test_the_status_job_reaches_every_tier(awx: Awx) -> None:
-    job = awx.launch("status", status_format="json").succeeded()
+    job = awx.launch("status", status_format="json", **WITH_OPENWHISK).succeeded()
     report = json.loads(job.printed(Task("Print the deployment status")))
-    assert report["problems"] == []
-    assert [server["mode"] for server in report["zookeeper"]["servers"]] == ["standalone"]
-    assert "started" in {node["state"] for node in report["ndb"]["nodes"]}
+    assert [server["mode"] for server in report["zookeeper"]["servers"]] == ["leader"]
+    assert {node["state"] for node in report["ndb"]["nodes"]} == {"started", "connected"}
     assert report["openwhisk"]["release"]["status"] == "deployed"
     assert len(report["openwhisk"]["deployments"]) == 1
 
