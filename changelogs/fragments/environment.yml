@@ -16,3 +16,6 @@ bugfixes:
   - >-
     With a Python or ansible-core that is too old, a playbook reported a missing role or an unreadable inventory. It now
     names the versions and the command that updates them.
+  - >-
+    ``status.yml`` omitted OpenWhisk without a message in an AWX job, and on any other control node that had not run
+    ``site.yml``. It now writes the missing kubeconfig.

@@ -3,6 +3,11 @@
 - name: Query the OpenWhisk status
   connection: local
   block:
+    - name: Recreate a missing kubeconfig
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.aws_eks
+        tasks_from: recreate_kubeconfig.yml
+      when: __lambdafs_on_aws and __lambdafs_kubeconfig is not file
     - name: Read the OpenWhisk release, its keys and its API host name
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
