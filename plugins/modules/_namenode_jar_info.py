@@ -36,6 +36,7 @@ EXAMPLES = "\n# Internal\n"
 #   jar: Path of the jar. Empty if no jar was found.
 #   checksum: SHA-256 checksum of the jar, as 64 hexadecimal digits. Empty if no jar was found.
 
+import os
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
@@ -57,7 +58,8 @@ def main() -> None:
     )
     given = module.params
     jar = Path(given["path"]) if given["path"] else find_jar([*map(Path, given["homes"])], given["main_class"])
-    if jar is None or not jar.is_file():
+    # A path of the control node may be in a directory that is closed here. Path.is_file raises then, before Python 3.14
+    if jar is None or not os.path.isfile(jar):  # noqa: PTH113
         module.exit_json(changed=False, jar="", checksum="")
     module.exit_json(changed=False, jar=str(jar), checksum=module.sha256(str(jar)))
 

@@ -17,6 +17,7 @@ from tests.e2e.aws.scaling import running
 from tests.e2e.harness.shell import run
 from tests.e2e.harness.site import CHECKOUT, SHORT_DRAIN, running_site
 from tests.e2e.services.builds import write_jar
+from tests.e2e.services.drivers import on_driver
 from tests.e2e.services.experiments import FEW_FILES
 
 pytestmark = pytest.mark.e2e
@@ -40,6 +41,7 @@ def test_a_change_is_measured_and_published_step_by_step(tmp_path):
         type_lines(site, 'mkdir |cp "[$]LAMBDAFS|echo ')
         write_jar(change / "mine.jar", DELAY_MS)
         site.shell("ansible-playbook site.yml", environment=ADMINISTRATOR).succeeded()
+        on_driver(site, f"sudo mkdir -p -m 700 {change}")  # like /root, if that is the user's home
         site.shell(
             "ansible-playbook playbooks/namenode_jar.yml -e eks_openwhisk_namenode_jar=~/change/mine.jar",
             environment=ADMINISTRATOR,
