@@ -18,4 +18,6 @@ bugfixes:
     names the versions and the command that updates them.
   - >-
     ``status.yml`` omitted OpenWhisk without a message in an AWX job, and on any other control node that had not run
-    ``site.yml``. It now writes the missing kubeconfig.
+    ``site.yml``. The jobs that need OpenWhisk, such as ``verify`` and ``benchmark``, failed. They now write the missing kubeconfig.
+  - >-
+    ``eks_openwhisk_namenode_jar`` failed with "Permission denied" for a jar below ``/root`` on the control node.

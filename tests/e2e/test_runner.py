@@ -183,6 +183,11 @@ def test_the_workflow_adds_eks_and_openwhisk(site: Site, awx: Awx) -> None:
     assert [name for name in state(site) if name.startswith("state/openwhisk/")]
 
 
+def test_a_job_without_the_eks_stage_verifies_openwhisk(awx: Awx) -> None:
+    job = awx.launch("verify", **WITH_OPENWHISK).succeeded()
+    assert "[SUCCESS]" in job.output
+
+
 def test_the_status_job_reaches_every_tier(awx: Awx) -> None:
     job = awx.launch("status", status_format="json", **WITH_OPENWHISK).succeeded()
     report = json.loads(job.printed(Task("Print the deployment status")))
