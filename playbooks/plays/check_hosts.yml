@@ -48,7 +48,7 @@
     - name: Check the VMs and the settings of the database
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_sql
-        tasks_from: check.yml
+        tasks_from: preflight.yml
       tags: [preflight, install, service, health]
 
 - name: Check the drivers before anything is installed

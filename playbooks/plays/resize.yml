@@ -151,7 +151,7 @@
     - name: Wait until the SQL node accepts queries
       ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_sql
-        tasks_from: wait.yml
+        tasks_from: health.yml
       when: inventory_hostname in __lambdafs_ndb_sql_hosts
     - *resized
 

@@ -19,7 +19,7 @@ ONLY_IN_SITE = {
     "driver_vm": "check_build record skip_unchanged verify inspect_build",
     "ndb_datanode": "check_resize wait new_nodes",
     "ndb_mgmd": "check_resize mount record_node_groups verify",
-    "ndb_sql": "wait mount password retire grow schema discard_old_password verify",
+    "ndb_sql": "health mount password retire grow schema discard_old_password verify",
     "zookeeper": "wait mount tree remove_member inspect_surplus verify",
 }
 """The roles that site.yml runs step by step, with the entry points that it calls in addition to the steps of main."""

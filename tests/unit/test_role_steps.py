@@ -34,7 +34,7 @@ SERVE_EVERY_STEP = {
         "Validate or apply the cluster configuration (config.ini)",
         "Save a copy of config.ini on the control node",
     },
-    "ndb_sql": {"Check that the NDB storage engine is available"},
+    "ndb_sql": {"Query the numbers of known and connected data nodes"},
     "zookeeper": {"Check the metrics endpoint"},
 }
 """Tasks that prepare or check the steps, and are needed only if one is pending."""

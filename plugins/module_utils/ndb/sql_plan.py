@@ -90,16 +90,17 @@ def host_plan(host: Host) -> SqlNodePlan:
 def _host_steps(host: Mapping[str, Any], started: int) -> dict[str, Any]:
     """Whether each step is pending on one host."""
     unit, data_nodes = host["plan"]["service"], len(of_kind(host["plan"]["nodes"], DATANODE))
-    engines, rows = (host["status"] or {}).get("query_result", ([], []))
-    counts = {row["Variable_name"]: int(row["Value"]) for row in rows}
-    known, connected = (counts.get(f"Ndb_number_of_{name}", data_nodes) for name in ("data_nodes", "ready_data_nodes"))
+    known = connected = data_nodes
+    if results := (host["status"] or {}).get("query_result"):
+        # A server that runs without the NDB engine has neither number
+        counts = {row["Variable_name"]: int(row["Value"]) for row in results[0]}
+        known, connected = (counts.get(f"Ndb_number_of_{name}", 0) for name in ("data_nodes", "ready_data_nodes"))
     # An SQL node learns of new data nodes, and of new addresses, only when it starts
     is_outdated = unit["restart_reasons"] or known < data_nodes
     return {
         "start": not unit["settled"],
         "reconnect": not is_outdated and connected < (started or data_nodes),
         "restart": is_outdated or connected < min(started, data_nodes),
-        "wait": not any(row["SUPPORT"] in ("YES", "DEFAULT") for row in engines),
     }
 
 
@@ -107,8 +108,8 @@ def sql_tier_plan(hosts: Mapping[str, Mapping[str, Any]], cluster: Mapping[str, 
     """Plan the work on the hosts of a play. It fails if one of them was not inspected.
 
     Args:
-        hosts: by host of the play: its `plan`, and `status`, the result of the queries for the NDB engine and the
-            numbers of data nodes. `status` is None until the server was queried.
+        hosts: by host of the play: its `plan`, and `status`, the result of the health check's query for the numbers
+            of data nodes. `status` is None until the server was queried.
         cluster: the result of ndb_cluster_info if SQL nodes were given time to reconnect, otherwise empty.
 
     Returns:

@@ -1,11 +1,13 @@
 ---
-- name: Check the settings and the host of the SQL node
-  ansible.builtin.import_tasks: check.yml
+- name: Check the settings and the host, and plan the SQL node
+  ansible.builtin.import_tasks: plan.yml
+  vars:
+    __ndb_sql_preflight: true
 
-- name: Check the length of the database password
-  ansible.builtin.assert:
-    that: ansible_check_mode or ndb_sql_password | length >= 8
-    fail_msg: ndb_sql_password has fewer than 8 characters, expected more; the playbooks generate one
-    quiet: true
-  run_once: true
-  no_log: true
+- name: Check that the missing packages can be installed
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.ndb_common
+    tasks_from: preflight.yml
+  vars:
+    ndb_common_programs: "{{ _ndb_sql_plan.programs }}"
+  when: _ndb_sql_plan.needs_apt

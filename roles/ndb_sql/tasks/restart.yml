@@ -6,5 +6,5 @@
   when: inventory_hostname == __ndb_sql_restarted
 
 - name: Wait for the restarted SQL node
-  ansible.builtin.include_tasks: wait.yml
+  ansible.builtin.include_tasks: health.yml
   when: inventory_hostname == __ndb_sql_restarted

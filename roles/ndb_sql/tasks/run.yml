@@ -12,14 +12,20 @@
   when: not _ndb_sql_plan.is_configured
   tags: [ndb, configure]
 
+# systemd mostly reports a server that fails at every start as running. A missing connection makes a step pending
+- name: Check the health of a running SQL node
+  ansible.builtin.include_tasks:
+    file: health.yml
+    apply:
+      tags: [ndb, service, health]
+  vars:
+    __ndb_sql_may_be_disconnected: true
+  when: _ndb_sql_plan.service.running
+  tags: [ndb, service, health]
+
 - name: Run the SQL nodes
   tags: [ndb, service]
   block:
-    # A running server is queried too, because systemd mostly reports one that fails at every start as running
-    - name: Inspect the running SQL node
-      ansible.builtin.include_tasks: query.yml
-      when: _ndb_sql_plan.service.running
-
     - name: Start or restart the SQL nodes as needed
       ansible.builtin.include_tasks: service.yml
       when: __ndb_sql_steps.values() is any
@@ -27,7 +33,7 @@
     - name: Create or update the file system account
       ansible.builtin.import_tasks: account.yml
 
-- name: Check SQL node health
+- name: Check SQL node health again if a step was pending
   ansible.builtin.include_tasks:
     file: health.yml
     apply:

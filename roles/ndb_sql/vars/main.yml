@@ -37,9 +37,6 @@ __ndb_sql_my_cnf:
     server_id: {computed: node_id}
 
 __ndb_sql_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).id }}"
-__ndb_sql_play_ids: >-
-  {{ _ndb_common_nodes | selectattr('kind', '==', 'sql') | selectattr('name', 'in', ansible_play_hosts) | map(attribute='id') }}
-__ndb_sql_engine_query: SELECT SUPPORT FROM information_schema.ENGINES WHERE ENGINE = 'ndbcluster'
 # The plan for all SQL nodes of the play
 __ndb_sql_tier: >-
   {{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'plan': '_ndb_sql_plan', 'status': '__ndb_sql_running'})
@@ -55,5 +52,3 @@ __ndb_sql_account_salt: "{{ ('lambdafs:' ~ lambdafs_cluster_name ~ ':' ~ ndb_sql
 __ndb_sql_account_privileges: >-
   {{ {'*.*': 'USAGE,NDB_STORED_USER', 'ndbinfo.*': 'SELECT'}
      | combine(dict(_ndb_sql_databases | map('regex_replace', '$', '.*') | product(['SELECT,INSERT,UPDATE,DELETE,DROP']))) }}
-
-__ndb_sql_schema_problems: "{{ __ndb_sql_schema | lambdafs.cluster._ndb_schema_problems }}"

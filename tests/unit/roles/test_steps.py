@@ -139,7 +139,7 @@ def test_management_servers(found: dict[str, Any], last: dict[str, Any], steps: 
 def sql_status(known: int = 2, connected: int = 2) -> dict[str, Any]:
     counts = {"Ndb_number_of_data_nodes": known, "Ndb_number_of_ready_data_nodes": connected}
     rows = [{"Variable_name": name, "Value": str(count)} for name, count in counts.items()]
-    return {"query_result": [[{"SUPPORT": "YES"}], rows]}
+    return {"query_result": [rows]}
 
 
 @pytest.mark.parametrize(
@@ -148,8 +148,8 @@ def sql_status(known: int = 2, connected: int = 2) -> dict[str, Any]:
         ({}, None, []),
         (units("ndb-sql", settled=False), None, ["start"]),
         (units("ndb-sql", restart_reasons=["my.cnf"]), None, ["restart"]),
-        ({}, {"skipped": True}, ["wait"]),
-        ({}, {"query_result": [[{"SUPPORT": "NO"}], []]}, ["wait"]),
+        ({}, {"skipped": True}, []),
+        ({}, {"query_result": [[]]}, ["restart"]),
         ({}, sql_status(known=1, connected=1), ["restart"]),
         ({}, sql_status(connected=1), ["reconnect"]),
     ],
