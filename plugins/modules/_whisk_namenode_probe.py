@@ -55,7 +55,7 @@ from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.file_system.lambdafs_invocation import Caller
 from ..module_utils.openwhisk.client import Access, Client, parse_host, trust
 from ..module_utils.openwhisk.survey import web_path
-from ..module_utils.probes.lambdafs_probe import invoke
+from ..module_utils.status.lambdafs_probe import invoke
 
 # OpenWhisk itself responds after a minute, but the queue may hold the request before that
 _READ_SECONDS = 180

@@ -48,7 +48,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common.failure_message import reports_errors
 from ..module_utils.ndb.sql_connection import require_pymysql
-from ..module_utils.probes.lambdafs_probe import probe_hopsfs
+from ..module_utils.status.lambdafs_probe import probe_hopsfs
 
 
 @reports_errors

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.announced_address import announced_address
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import ClientConfig
-from ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.lambdafs_probe import (
     Listener,
     NoFreePort,
     Wanted,
