@@ -32,7 +32,7 @@
         deployments: "{{ ndb_sql_deployments }}"
         count_rows: false
       loop: "{{ _ndb_sql_databases }}"
-      register: __ndb_sql_schemas
+      register: __ndb_sql_verified
       run_once: true
       when: not ansible_check_mode
 
@@ -44,7 +44,7 @@
           {{ __ndb_sql_schema.version_wanted }} for {{ ndb_sql_deployments }} deployments: run the configure stage
         quiet: true
       vars:
-        __ndb_sql_schema: "{{ __ndb_sql_schemas.results | selectattr('item', '==', item) | first }}"
+        __ndb_sql_schema: "{{ __ndb_sql_verified.results | selectattr('item', '==', item) | first }}"
         __ndb_sql_schema_problems: "{{ __ndb_sql_schema | lambdafs.cluster._ndb_schema_problems }}"
       loop: "{{ _ndb_sql_databases }}"
       run_once: true
