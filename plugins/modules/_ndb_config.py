@@ -188,6 +188,7 @@ EXAMPLES = "\n# Internal\n"
 # The result:
 #   restart: The most disruptive type of data node restart that the changes require. `none` before the first start.
 #   changes: Differences between the desired configuration and the running, or most recently running, configuration.
+#   report: Lines for the user on the changes that restart the data nodes. Empty if there are none.
 #   newcomers: IDs of the data nodes that will start without a node group.
 #   parameters: All data node parameters in the file.
 #   needed_memory_mb: Estimated memory that a data node with these parameters needs, in MiB.

@@ -33,6 +33,7 @@ SERVE_EVERY_STEP = {
     "ndb_mgmd": {
         "Validate or apply the cluster configuration (config.ini)",
         "Save a copy of config.ini on the control node",
+        "Report the changes that restart the data nodes",
     },
     "ndb_sql": {"Query the numbers of known and connected data nodes"},
     "zookeeper": {"Check the metrics endpoint"},

@@ -236,6 +236,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "in_place": not written and not runs_otherwise,
         "restart": restart,
         "changes": [change.as_result() for change in changes],
+        "report": plan.restart_report(changes),
         "newcomers": sorted(new),
         "parameters": parameters,
         "needed_memory_mb": needed // MIB,

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decides which changes to NDB's configuration are allowed, and which data nodes are new."""
+"""Decides which changes to NDB's configuration are allowed and reported, and which data nodes are new."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 
 from .config_file import Change, ConfiguredNode, of
 from .nodes import DATANODE, MGMD, TITLES, of_kind
-from .parameters import INITIAL, NODE, RESTARTS, SYSTEM, number_of
+from .parameters import INITIAL, MIB, NODE, NONE, RESTARTS, SYSTEM, number_of, size_text
 
 Configuration = Mapping[int, ConfiguredNode]
 
@@ -131,6 +131,28 @@ def _remedy(change: Change) -> str:
         f"give the new host the address {change.before}{_on_aws(change.kind)}, or confirm the downtime with "
         f"{confirmation}"
     )
+
+
+def restart_report(changes: Sequence[Change]) -> list[str]:
+    """A line for each change that restarts the data nodes, and one that announces the restart."""
+    causes = [change for change in changes if change.restart != NONE]
+    if not causes:
+        return []
+    is_downtime = any(change.restart == SYSTEM for change in causes)
+    restart = "which can mean downtime" if is_downtime else "one per node group at a time"
+    return [*dict.fromkeys(map(_cause, causes)), f"The data nodes will restart, {restart}"]
+
+
+def _cause(change: Change) -> str:
+    if change.name == "node":
+        return "The list of nodes changes"
+    node = f" of {TITLES[change.kind]} {change.node_ids[0]}" if len(change.node_ids) == 1 else ""
+    return f"{change.name}{node} changes from {_as_set(change.before)} to {_as_set(change.after)}"
+
+
+def _as_set(value: str) -> str:
+    """A value as a user sets it. NDB reports sizes in bytes."""
+    return size_text(int(value)) if value.isdecimal() and int(value) % MIB == 0 else value or "unset"
 
 
 def shape_problems(

@@ -31,6 +31,13 @@
     - name: Save a copy of the configuration
       ansible.builtin.import_tasks: save_config.yml
 
+- name: Report the changes that restart the data nodes
+  ansible.builtin.debug:
+    msg: "{{ __ndb_mgmd_configuration.report }}"
+  run_once: true
+  when: __ndb_mgmd_configuration.report | default([]) | length > 0
+  tags: [ndb, configure, service]
+
 - name: Start, reload or restart the management servers as needed
   ansible.builtin.include_tasks:
     file: service.yml

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import (
+    Change,
     ConfiguredNode,
     Layout,
     changes,
@@ -13,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_plan import (
     new_node_ids,
     restart_problems,
+    restart_report,
     shape_problems,
 )
 
@@ -132,3 +134,34 @@ def test_a_data_node_that_still_runs_does_not_move() -> None:
 def test_one_of_two_management_servers_keeps_its_address() -> None:
     (sentence,) = refused(configuration(*TWO, managers="mn"), configuration(*TWO, managers="mx"), allowed="system")
     assert "the address n " in sentence
+
+
+ROLLING = "The data nodes will restart, one per node group at a time"
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "report"),
+    [
+        (configuration(*TWO), configuration(*TWO), []),
+        (configuration(*FOUR, new=frozenset({5, 6})), configuration(*FOUR), []),
+        (configuration(*TWO), configuration(*TWO, cpus=8), ["NumCPUs changes from 4 to 8", ROLLING]),
+        (configuration(*TWO), configuration(*FOUR), ["The list of nodes changes", ROLLING]),
+        (
+            configuration(*TWO),
+            configuration((3, "a"), (4, "c")),
+            ["HostName of data node 4 changes from b to c", "The data nodes will restart, which can mean downtime"],
+        ),
+    ],
+)
+def test_the_report_names_what_restarts_the_data_nodes(
+    before: dict[int, ConfiguredNode], after: dict[int, ConfiguredNode], report: list[str]
+) -> None:
+    assert restart_report(changes(before, after, NAMES)) == report
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "text"),
+    [("134217728", "2147483648", "128M to 2G"), ("", "4096", "unset to 4096"), ("0", "1", "0 to 1")],
+)
+def test_the_report_shows_sizes_with_their_unit(before: str, after: str, text: str) -> None:
+    assert restart_report([Change("datanode", "X", before, after, "node", (3, 4))])[0] == f"X changes from {text}"
