@@ -13,6 +13,7 @@ from typing import Any
 from ..aws.compute.instance_plan import root_volume
 from ..aws.tags.plan import updated
 from ..common.spot import MARKET, SPOT_REQUEST, has_own_spot_options
+from ..common.steps import is_forced
 from ..vms.operator_keys import marked_keys, operator_user_data
 
 Resource = Mapping[str, Any]
@@ -374,7 +375,7 @@ def _plan_tier(
     current = _plan_template(plan, tier, template, template_data(tier, network, tags), own_tags, network)
     wanted = group_settings(tier, group, network["subnets"])
     lines = group_lines(wanted, group, current, own_tags)
-    if lines:
+    if lines or is_forced():
         # The launch template gives VMs and volumes their tags
         group_tags = [{key: value, "propagate_at_launch": False} for key, value in own_tags.items()]
         plan["groups"].append({**wanted, "tags": group_tags})
@@ -434,11 +435,10 @@ def _plan_template(
     texts += _plan_market(plan, entry, live)
     compared = {key: value for key, value in comparable(data).items() if key not in ("user_data", MARKET)}
     texts += differences(compared, live)
-    if texts:
+    if texts or is_forced():
         plan["templates"].append(entry)
         plan["changes"] += [f"{tier['template']}: {text}" for text in texts]
-        return None
-    return template["id"], str(template["latest_version_number"])
+    return None if texts else (template["id"], str(template["latest_version_number"]))
 
 
 def _plan_market(plan: dict[str, Any], entry: dict[str, Any], live: Mapping[str, Any]) -> list[str]:
