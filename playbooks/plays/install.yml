@@ -60,7 +60,7 @@
   tasks:
     - name: Skip VMs that are fully installed
       ansible.builtin.meta: end_host
-      when: __complete | length > 0 and __complete is all
+      when: not (__complete | length == 0 or __complete is not all) | lambdafs.cluster._or_forced
       tags: [zookeeper, ndb, driver, install]
     - name: Install ZooKeeper
       ansible.builtin.include_role:

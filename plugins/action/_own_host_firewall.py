@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ..module_utils.common.steps import is_forced
 from ..plugin_utils.tolerant_action import TolerantAction
 
 
@@ -16,7 +17,7 @@ class ActionModule(TolerantAction):
         """Return the module's documented result."""
         result = super().run(tmp, task_vars)
         if "problem" not in result:
-            return result | {"is_pending": result["changed"]}
+            return result | {"is_pending": result["changed"] or is_forced()}
         message = f"Could not manage the firewall of {self._task.args['host']}: {result.pop('problem')}"
         if self._task.args.get("on_error") == "warn":
             return result | {"warnings": [message], "drift": [message]}

@@ -41,6 +41,7 @@ from ..module_utils.benchmark.readiness import benchmark_host_problems
 from ..module_utils.common.aws_resources import select_security_group, tagged
 from ..module_utils.common.aws_shortage import launch_shortage, start_shortage
 from ..module_utils.common.failure_text import failure_text
+from ..module_utils.common.steps import or_forced
 from ..module_utils.common.tiers import components
 from ..module_utils.deadline.policies import deadline_policies
 from ..module_utils.diagnostics.suspects import ndb_suspects, zookeeper_suspects
@@ -275,6 +276,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     operator_keys,
     operator_user_data,
     or_empty,
+    or_forced,
     outdated_pods,
     output_problems,
     own_recovery_plan,

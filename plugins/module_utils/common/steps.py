@@ -4,7 +4,18 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
+
+
+def is_forced() -> bool:
+    """Whether a test makes each step pending whose task is idempotent, to find a plan that overlooks a change."""
+    return os.environ.get("LAMBDAFS_FORCE_STEPS") == "1"
+
+
+def or_forced(is_pending: bool) -> bool:
+    """Whether a step is pending or forced, for a condition in YAML."""
+    return is_pending or is_forced()
 
 
 def hosts_by_step(steps_by_host: Mapping[str, Mapping[str, object]]) -> dict[str, list[str]]:

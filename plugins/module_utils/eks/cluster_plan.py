@@ -16,6 +16,7 @@ from ..common.aws_resources import (
     subnet_ids,
     user_subnet_ids,
 )
+from ..common.steps import is_forced
 from ..settings.eks_rules import AUTO
 from ..settings.endpoint_ranges import public_endpoint_problem
 from .stop_plan import UNRECOVERABLE
@@ -61,7 +62,7 @@ def node_group_plan(groups: Sequence[Mapping[str, Any]], existing: Sequence[Reso
     kept = {one["nodegroup_name"] for one in existing if _is_kept(one)}
     empty = {one["nodegroup_name"] for one in existing if not one["scaling_config"]["desired_size"]}
     return {
-        "new": [group for group in groups if group["name"] not in kept],
+        "new": [group for group in groups if group["name"] not in kept or is_forced()],
         "stopped_core": [group for group in groups if group["label"] == "core" and group["name"] in empty],
     }
 

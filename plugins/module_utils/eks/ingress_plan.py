@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..common.aws_resources import Resource
+from ..common.steps import is_forced
 
 
 def eks_ingress_plan(groups: Iterable[Resource], vm_group: str, node_group: str) -> list[dict[str, Any]]:
@@ -19,7 +20,7 @@ def eks_ingress_plan(groups: Iterable[Resource], vm_group: str, node_group: str)
     return [
         {**group, "rule": rules[group["group_id"]]}
         for group in groups
-        if rules.keys() - {group["group_id"]} - _allowed_groups(group)
+        if rules.keys() - {group["group_id"]} - _allowed_groups(group) or is_forced()
     ]
 
 

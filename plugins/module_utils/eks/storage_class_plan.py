@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..common.steps import is_forced
+
 _DEFAULT = "storageclass.kubernetes.io/is-default-class"
 
 
@@ -20,7 +22,8 @@ def storage_class_plan(classes: Sequence[Mapping[str, Any]], wanted: Mapping[str
             one["provisioner"] == wanted["provisioner"] and one.get("parameters", {}) == wanted["parameters"]
             for one in classes
             if one["metadata"]["name"] == name
-        ),
+        )
+        and not is_forced(),
         "others": [
             other for other, found in annotations.items() if other != name and found.get(_DEFAULT, "false") != "false"
         ],

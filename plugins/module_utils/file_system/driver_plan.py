@@ -9,6 +9,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any, TypedDict
 
+from ..common.steps import is_forced
 from ..software.archive_names import decompressors
 from ..software.planning import Host, public_file
 from .configuration_files import NAMES
@@ -113,6 +114,8 @@ def host_plan(host: Host) -> DriverPlan:
 
 def driver_steps(plan: DriverPlan, differing: Sequence[str] | None) -> dict[str, bool]:
     """Return whether each step is pending, given the paths that differ. With None, all files are written."""
+    if is_forced():
+        differing = None
     # The SSH files are matched by name, because the module has expanded ~ in the path of authorized_keys
     ssh = [path for path in differing or () if re.search("/[.]?ssh/(authorized_keys|config)$", path)]
     routed, found = plan["routed"], plan["found"]

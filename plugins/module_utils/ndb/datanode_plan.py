@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from ..common.steps import hosts_by_step
+from ..common.steps import hosts_by_step, is_forced
 from ..common.tiers import DATA_DEVICE
 from ..software.planning import Host, pending_files, public_file
 from . import common_plan as common
@@ -79,7 +79,7 @@ def _problems(host: Host, server: Mapping[str, Any]) -> Iterator[str]:
 def _volume(disk: Mapping[str, Any], directory: str, file_system: str) -> dict[str, str]:
     # With nofail, a missing volume stops the data node from starting, but the host still boots
     mount = {"src": f"LABEL={_LABEL}", "path": directory, "fstype": file_system, "opts": "defaults,noatime,nofail"}
-    if not disk["device"] or disk["mount"] == list(mount.values()):
+    if not disk["device"] or (disk["mount"] == list(mount.values()) and not is_forced()):
         return {}
     return {**mount, "device": disk["device"], "label": _LABEL}
 
@@ -92,8 +92,8 @@ def _host_steps(plan: DataNodePlan, known: Collection[int]) -> dict[str, Any]:
     return {
         "configure": plan["files"] or plan["volume"],
         "release": has_lost_data,
-        "start": not plan["service"]["settled"],
-        "record": has_lost_data or not set(known) <= set(disk["known_ids"]),
+        "start": not plan["service"]["settled"] or is_forced(),
+        "record": has_lost_data or not set(known) <= set(disk["known_ids"]) or is_forced(),
     }
 
 

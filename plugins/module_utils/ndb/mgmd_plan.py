@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..common.steps import hosts_by_step
+from ..common.steps import hosts_by_step, is_forced
 from ..software.planning import Host, pending_files
 from . import common_plan as common
 from .foreign_servers import foreign_server_problem
@@ -87,8 +87,8 @@ def _host_steps(plan: ManagerPlan, configuration: Mapping[str, Any]) -> dict[str
     """Whether each step is pending on one host."""
     return {
         "configure": plan["files"] or not (plan["is_current"] and configuration.get("in_place")),
-        "start": not plan["service"]["settled"],
-        "start_shutdown_unit": not plan["server"]["units"][SHUTDOWN_UNIT]["settled"],
+        "start": not plan["service"]["settled"] or is_forced(),
+        "start_shutdown_unit": not plan["server"]["units"][SHUTDOWN_UNIT]["settled"] or is_forced(),
         "wait": not plan["service"]["running"],
         "restart": plan["service"]["restart_reasons"],
     }

@@ -8,7 +8,7 @@ import posixpath
 from collections.abc import Mapping
 from typing import Any
 
-from ..common.steps import hosts_by_step
+from ..common.steps import hosts_by_step, is_forced
 from ..software.planning import Host, pending_files
 from . import common_plan as common
 from .apparmor import sql_paths
@@ -98,7 +98,7 @@ def _host_steps(host: Mapping[str, Any], started: int) -> dict[str, Any]:
     # An SQL node learns of new data nodes, and of new addresses, only when it starts
     is_outdated = unit["restart_reasons"] or known < data_nodes
     return {
-        "start": not unit["settled"],
+        "start": not unit["settled"] or is_forced(),
         "reconnect": not is_outdated and connected < (started or data_nodes),
         "restart": is_outdated or connected < min(started, data_nodes),
     }

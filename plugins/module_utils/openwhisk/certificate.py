@@ -8,6 +8,8 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..common.steps import is_forced
+
 
 def certificate_is_current(certificate: Mapping[str, Any], key: Mapping[str, Any], names: Sequence[str]) -> bool:
     """Return whether the certificate has not expired, matches the key and covers exactly these names.
@@ -18,6 +20,7 @@ def certificate_is_current(certificate: Mapping[str, Any], key: Mapping[str, Any
         not certificate["expired"]
         and certificate["public_key_fingerprints"] == key["public_key_fingerprints"]
         and list(certificate["subject_alt_name"] or ()) == alternative_names(names)
+        and not is_forced()
     )
 
 

@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass
 from typing import Any, TypedDict
 
+from ..common.steps import is_forced
 from ..common.tier_index import own_host
 from ..settings.paths import local_source
 from ..vms.fingerprints import differing_files
@@ -142,4 +143,4 @@ def public_file(path: str, content: str) -> dict[str, Any]:
 
 def pending_files(files: Sequence[Mapping[str, Any]], server: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return all files if any of them differs from the host's `fingerprints`, otherwise none."""
-    return list(files) if differing_files(files, server["fingerprints"]) else []
+    return list(files) if differing_files(files, server["fingerprints"]) or is_forced() else []

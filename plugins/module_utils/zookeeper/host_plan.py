@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
+from ..common.steps import is_forced
 from ..software.archive_names import decompressors
 from ..software.planning import Archive, Host, pending_files
 from . import inventory
@@ -96,7 +97,7 @@ def host_plan(host: Host) -> ServerPlan:
         "complete": server["installed"] and not packages and not needs_user,
         "owner": host.owner("zookeeper", server["user_exists"]),
         "settings": {**settings, **(metrics if server["prometheus_provider"] else {})},
-        "has_settings": bool(server.get("configured")),
+        "has_settings": bool(server.get("configured")) and not is_forced(),
         "files": pending_files(_files(host, server, server_id), server),
     }
     if host.checks:

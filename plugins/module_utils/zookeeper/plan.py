@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..common.steps import hosts_by_step
+from ..common.steps import hosts_by_step, is_forced
 from .host_plan import ServerPlan
 
 SERVING_STATES = ("leader", "follower", "observer", "standalone")
@@ -53,9 +53,13 @@ def _host_steps(plan: ServerPlan, is_established: bool, serves: bool, metrics: b
         "configure": _needs_files(plan),
         "stop_lost": _has_lost_data(plan),
         "stop_foreign": state["foreign_pids"],
-        "start": not state["installed"] or not state["settled"] or (state["restart_reasons"] and not serves),
+        "start": not state["installed"]
+        or not state["settled"]
+        or (state["restart_reasons"] and not serves)
+        or is_forced(),
         "start_new": not is_established and not serves,
-        "start_exporter": needs_exporter and (not state["exporter_settled"] or state["exporter_restart_reasons"]),
+        "start_exporter": needs_exporter
+        and (not state["exporter_settled"] or state["exporter_restart_reasons"] or is_forced()),
         "stop_exporter": not needs_exporter and state["exporter_loaded"],
         "restart": state["restart_reasons"],
     }

@@ -75,7 +75,7 @@
     tags: "{{ __lambdafs_tags | combine(item.tags) }}"
     aws_config:
       retries: {max_attempts: 2} # the module has retries of its own
-  loop: "{{ _aws_compute_plan.create }}"
+  loop: "{{ _aws_compute_plan.apply }}"
   loop_control:
     label: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"
     break_when: __aws_compute_launched is failed or 'error' in __aws_compute_launched

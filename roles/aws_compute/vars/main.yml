@@ -46,7 +46,7 @@ __aws_compute_steps:
 # Whether all VMs are running and match the settings
 _aws_compute_settled: >-
   {{ __aws_compute_all_running and __aws_compute_repairs | length == 0
-     and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', _aws_compute_plan)
+     and ['stale', 'down', 'leaving', 'apply', 'start', 'retag'] | map('extract', _aws_compute_plan)
          | select | length == 0 }}
 __aws_compute_all_running: >-
   {{ __aws_compute_names

@@ -15,4 +15,4 @@
 
 - name: Set up the benchmark utility if its files differ
   ansible.builtin.include_tasks: set_up.yml
-  when: __benchmark_compared.differing | length > 0
+  when: (__benchmark_compared.differing | length > 0) | lambdafs.cluster._or_forced

@@ -72,7 +72,7 @@
       {{ __eks_openwhisk_keys.namenode if _eks_openwhisk_release.has_queue | default(true)
          else __eks_openwhisk_keys.guest | b64encode }}
   when:
-    - __eks_openwhisk_has_cluster and __eks_openwhisk_next_key != _eks_openwhisk_namenode_key
+    - __eks_openwhisk_has_cluster and (__eks_openwhisk_next_key != _eks_openwhisk_namenode_key) | lambdafs.cluster._or_forced
     - __eks_openwhisk_cluster.has_namespace or not ansible_check_mode
 
 - name: Initialize an empty database, and restart the pods that need it

@@ -208,7 +208,8 @@ __eks_openwhisk_tls_data:
   tls.key: "{{ lookup('ansible.builtin.file', __eks_openwhisk_key_path, rstrip=false) | b64encode }}"
 __eks_openwhisk_tls_differs: >-
   {{ __eks_openwhisk_certificate_path is file
-     and __eks_openwhisk_tls_data.values() | join | hash('sha256') != __eks_openwhisk_cluster.tls_sha256 }}
+     and (__eks_openwhisk_tls_data.values() | join | hash('sha256') != __eks_openwhisk_cluster.tls_sha256)
+         | lambdafs.cluster._or_forced }}
 __eks_openwhisk_saved_keys: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_keys_file) | from_json if __eks_openwhisk_keys_file is file else {} }}
 __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"

@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ...common.steps import is_forced
 from ...common.tiers import DATA_DEVICE
 
 Instance = Mapping[str, Any]
@@ -198,14 +199,14 @@ def instance_plan(
         reservations: the deployment's subnet CIDR reservations, each with `cidr`.
 
     Returns:
-        `reserve` (unreserved() dicts), `create` (wanted_instance() dicts), `keep` (names of VMs that exist), `start`
-        (ids of stopped VMs), `retag` (`id`, `tags`), `retire` (`id`, `name`, `tier`, `index` of surplus VMs), `resize`
-        (`id`, `name` and the wanted `instance_type` of VMs that have another), `stale` (lines on VMs that
-        differ in a way that no run changes without a confirmation), `down` (phrases on VMs that should run and
-        do not), `leaving` (ids of VMs that are stopping or shutting down), and `problems` (lines: with any of them
-        nothing of the plan may be done).
+        `reserve` (unreserved() dicts), `create` (wanted_instance() dicts), `apply` (the same, and the existing VMs if
+        a test forces the step), `keep` (names of VMs that exist), `start` (ids of stopped VMs), `retag` (`id`, `tags`),
+        `retire` (`id`, `name`, `tier`, `index` of surplus VMs), `resize` (`id`, `name` and the wanted `instance_type`
+        of VMs that have another), `stale` (lines on VMs that differ in a way that no run changes without a
+        confirmation), `down` (phrases on VMs that should run and do not), `leaving` (ids of VMs that are stopping or
+        shutting down), and `problems` (lines: with any of them nothing of the plan may be done).
     """
-    keys = ("reserve", "create", "keep", "start", "retag", "retire", "resize", "stale", "down", "problems")
+    keys = ("reserve", "create", "apply", "keep", "start", "retag", "retire", "resize", "stale", "down", "problems")
     plan: dict[str, Any] = {key: [] for key in keys}
     plan["leaving"] = [one["id"] for one in instances if one["state"] in ("stopping", "shutting-down")]
     for tier in tiers:
@@ -226,6 +227,9 @@ def instance_plan(
                 plan["down"].append(f"{wanted['name']} does not exist")
             else:
                 _compare(wanted, found[index], plan)
+            # ec2_instance would change the type without a confirmation
+            if index not in found or (is_forced() and found[index]["instance_type"] == wanted["instance_type"]):
+                plan["apply"].append(wanted)
     return plan
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ...common.aws_resources import Resource, has_tags
+from ...common.steps import is_forced
 
 
 def iam_role_plan(
@@ -27,7 +28,7 @@ def iam_role_plan(
     return [
         {**role, "boundary": "" if role["name"] in existing else boundary}
         for role in wanted
-        if role["name"] not in existing or not _matches(existing[role["name"]], role, path, tags)
+        if role["name"] not in existing or not _matches(existing[role["name"]], role, path, tags) or is_forced()
     ]
 
 

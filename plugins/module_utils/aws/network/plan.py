@@ -9,6 +9,7 @@ from ipaddress import IPv4Network
 from typing import Any
 
 from ...common.aws_resources import PLACEHOLDER_ID, Resource, has_tags, subnet_ids
+from ...common.steps import is_forced
 from .fixed_settings import fixed_setting_problems
 from .route_table_plan import route_table_plan
 from .subnet_conflicts import subnet_conflicts
@@ -62,8 +63,11 @@ def network_plan(
     ]
     return {
         "vpc": vpc,
-        "internet_gateway": {"id": internet_id, "is_current": vpc["is_external"] or bool(attached)},
-        "nat_gateway": {"id": nat_id, "is_current": bool(available)},
+        "internet_gateway": {
+            "id": internet_id,
+            "is_current": vpc["is_external"] or (bool(attached) and not is_forced()),
+        },
+        "nat_gateway": {"id": nat_id, "is_current": bool(available) and not is_forced()},
         "public": public,
         "private": private,
         "problems": vpc["problems"]
@@ -127,7 +131,7 @@ def _vpc(vpcs: Sequence[Resource], wanted: Mapping[str, Any], created: Resource)
             for block in (external or {}).get("cidr_block_association_set", [])
             if block["cidr_block_state"]["state"] == "associated"
         ],
-        "is_current": external is not None or sum(_vpc_matches(vpc, wanted) for vpc in own) == 1,
+        "is_current": external is not None or (sum(_vpc_matches(vpc, wanted) for vpc in own) == 1 and not is_forced()),
         "problems": _selection_problems(vpcs, ids, wanted) or (_cidr_problems(external, wanted) if external else []),
     }
 

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ...common.aws_resources import Resource, has_tags
+from ...common.steps import is_forced
 
 _DEFAULT_ROUTE = "0.0.0.0/0"
 
@@ -47,7 +48,8 @@ def route_table_plan(
         and has_tags(table, tags)
         and set(subnets) <= {one.get("subnet_id") for one in table["associations"]}
         and is_routed
-        and not is_obsolete,
+        and not is_obsolete
+        and not is_forced(),
         "problems": [_conflict(table, default, gateway)] if gateway and default and not is_own else [],
     }
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...common.aws_resources import USER_SUBNETS_TAG, group_names, has_tags, select_security_group
+from ...common.steps import is_forced
 from ...settings.endpoint_ranges import is_refused
 from ..tags.plan import tag_record_additions
 from .ssh_access import DESCRIPTION, rules_with_address, ssh_rules, today
@@ -65,7 +66,7 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
         "rules": rules,
         "problems": problems,
         "removed": [f"{rule} ({text})" if text else rule for rule, text in live.items() if rule not in expected],
-        "is_current": live == expected and has_tags(group, tags),
+        "is_current": live == expected and has_tags(group, tags) and not is_forced(),
     }
 
 

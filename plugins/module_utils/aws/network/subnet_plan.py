@@ -6,6 +6,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ...common.steps import is_forced
+
 ROLE_TAGS = {"public": "kubernetes.io/role/elb", "private": "kubernetes.io/role/internal-elb"}
 """Tags by which Kubernetes finds subnets for load balancers (AWS Load Balancer Controller, subnet discovery)."""
 
@@ -52,5 +54,5 @@ def subnet_plan(
     return [
         wanted
         for wanted in wanted_subnets(cidrs, zones, cluster, tags)
-        if wanted["cidr"] not in existing or not is_as_wanted(wanted, existing[wanted["cidr"]])
+        if wanted["cidr"] not in existing or not is_as_wanted(wanted, existing[wanted["cidr"]]) or is_forced()
     ]
