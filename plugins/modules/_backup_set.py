@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Documentation of backup_set, which runs as an action plugin on the control node."""
+"""Documentation of _backup_set, which runs as an action plugin on the control node."""
 
 from __future__ import annotations
 

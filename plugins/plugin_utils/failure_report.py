@@ -81,7 +81,7 @@ def failure_report(
 
     Args:
         deployment: its cluster_name, project, region and eks_cluster_name.
-        prices: what aws_prices_info returned in the run.
+        prices: what _aws_prices_info returned in the run.
         passed_preflight: whether the run may have created anything. If not, a failed query repeats the run's own error.
         options: the parsed command line.
     """

@@ -85,7 +85,7 @@ def unfinished_plan(
     """What a run does about unfinished operations, and whether it may use its databases.
 
     Args:
-        scope: the result of validate_scope for the playbook.
+        scope: the result of _validate_scope for the playbook.
         deployment: the fields of Evidence.
         settings: the run's sizing, and the archives, `confirm_resize` and `experiment_file` if they are set.
         checkpoint: `first` before a run starts VMs and prepares SSH, `second` afterwards, and `only` in other runs.

@@ -138,7 +138,7 @@ class NdbCluster:
         return "\n".join(lines) + "\n"
 
     def nodes(self) -> list[dict[str, Any]]:
-        """All nodes as the filter ndb_nodes describes them."""
+        """All nodes as the filter _describe_nodes describes them."""
         kinds = {MANAGER: "mgmd", SQL_NODE: "sql"}
         return [
             {"name": f"node-{i}", "id": i, "kind": kinds.get(i, "datanode"), "host": host_of(i)}
@@ -146,7 +146,7 @@ class NdbCluster:
         ]
 
     def config_arguments(self) -> dict[str, Any]:
-        """Arguments of the module ndb_config for this cluster."""
+        """Arguments of the module _ndb_config for this cluster."""
         return {
             "path": str(self.config),
             "nodes": self.nodes(),

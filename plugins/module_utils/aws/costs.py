@@ -67,7 +67,7 @@ def aws_costs(resources: Resources, region: str, prices: Prices | None = None) -
     Args:
         resources: what aws_deployment_info lists; kinds that are missing count as empty.
         region: the AWS region.
-        prices: the result of aws_prices_info. Missing prices are taken from the built-in list.
+        prices: the result of _aws_prices_info. Missing prices are taken from the built-in list.
     """
     surcharge = costs_of([Charge(EKS, "eks_extended_support", 1)], region, prices)["stopped_per_month"]
     notes = (

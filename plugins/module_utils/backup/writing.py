@@ -49,7 +49,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         store: holds the files.
         cluster: name of the deployment.
         new: what `plan_backup` returned, and the `keep` to record.
-        content: `znodes`, `accepts_collapse`, `ndb` (the result of ndb_backup) and `parts` (of backup_transfer).
+        content: `znodes`, `accepts_collapse`, `ndb` (the result of ndb_backup) and `parts` (of _backup_transfer).
 
     Raises:
         BackupError: the backup is incomplete.

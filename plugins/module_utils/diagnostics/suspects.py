@@ -30,7 +30,7 @@ def ndb_suspects(
     """`host` and `unit` of the nodes that are down, or else of those that are starting, or else of a management server.
 
     Args:
-        nodes: the configured nodes, as the filter ndb_nodes returns them.
+        nodes: the configured nodes, as the filter _describe_nodes returns them.
         awaited: the IDs of the awaited nodes; all data nodes if empty.
     """
     if "msg" not in result:

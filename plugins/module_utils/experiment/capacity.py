@@ -29,7 +29,7 @@ def peak_instances(
         plan: what plan_of returns.
         sizes: of the Auto Scaling groups before the experiment, by inventory group.
         limits: their maximum sizes.
-        account: the result of aws_preflight_info for the deployment.
+        account: the result of _aws_preflight_info for the deployment.
     """
     points = _points(plan, sizes)
     tiers = list(account["tiers"])

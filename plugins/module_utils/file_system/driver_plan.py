@@ -31,8 +31,8 @@ _LOG_LINE = (
 
 
 class _Installation(TypedDict):
-    found: dict[str, Any]  # the result of hadoop_vm_info
-    query: dict[str, Any]  # the options of hadoop_vm_info
+    found: dict[str, Any]  # the result of _hadoop_vm_info
+    query: dict[str, Any]  # the options of _hadoop_vm_info
     missing_archives: list[dict[str, Any]]
     missing_files: list[dict[str, Any]]
     missing_links: dict[str, str]  # the target by symlink
@@ -51,7 +51,7 @@ class _Configuration(TypedDict):
     configuration_files: list[str]  # the paths; their content has the database password
     library_path: list[str]
     environment: dict[str, Any]  # for Hadoop's commands. Its scripts ignore CLASSPATH and LD_LIBRARY_PATH
-    profile: dict[str, Any]  # the same for login shells, as an entry for vm_files
+    profile: dict[str, Any]  # the same for login shells, as an entry for _vm_files
     java_line: dict[str, str]  # of hadoop-env.sh
     log_line: dict[str, str]
 
@@ -60,10 +60,10 @@ class DriverPlan(SoftwarePlan, _Installation, _Paths, _Configuration, SshPlan):
     """The software and the configuration of one host."""
 
     problems: list[str]  # why Hadoop or Java cannot be installed
-    time_files: list[dict[str, Any]]  # for vm_files; empty if another time service runs, or the host has no own clock
+    time_files: list[dict[str, Any]]  # for _vm_files; empty if another time service runs, or the host has no own clock
     routed: str  # the address that a routing rule is to make λFS's client announce; empty for no rule
     needs_kubeconfig: bool
-    expected_files: list[dict[str, Any]]  # for hadoop_config_info; empty if every step is pending
+    expected_files: list[dict[str, Any]]  # for _hadoop_config_info; empty if every step is pending
 
 
 def host_plan(host: Host) -> DriverPlan:

@@ -21,8 +21,8 @@ class SshPlan(TypedDict):
 
     is_driver: bool
     peers: list[str]  # the addresses of the other hosts
-    known_hosts: list[dict[str, Any]]  # for vm_files
-    ssh_config: list[dict[str, Any]]  # for hadoop_config_info; on the user's own machines also for vm_files
+    known_hosts: list[dict[str, Any]]  # for _vm_files
+    ssh_config: list[dict[str, Any]]  # for _hadoop_config_info; on the user's own machines also for _vm_files
     ssh_block: dict[str, str]  # on AWS, the `text` and the `marker` of the block in the login user's configuration
 
 

@@ -93,7 +93,7 @@ def class_path(program: str, environment: Mapping[str, str]) -> str:
 
 
 def run_module(module: AnsibleModule) -> dict[str, Any]:
-    """The result of hopsfs_basic_test; in check mode nothing is run.
+    """The result of _hopsfs_basic_test; in check mode nothing is run.
 
     Raises:
         CannotStart: Java or the distribution cannot be run.

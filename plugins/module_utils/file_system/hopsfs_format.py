@@ -270,7 +270,7 @@ def _format(
 
 
 def run_module(module: AnsibleModule) -> dict[str, Any]:
-    """The result of hopsfs_format. In check mode, a VM that is not configured yet reports a format.
+    """The result of _hopsfs_format. In check mode, a VM that is not configured yet reports a format.
 
     Raises:
         WrongConfig: the configuration files cannot be used, or name another database.

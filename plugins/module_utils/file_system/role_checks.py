@@ -51,7 +51,7 @@ def properties_problems(properties: Mapping[str, Any]) -> Iterator[str]:
 
 
 def installation_problems(plan: SoftwarePlan, found: Mapping[str, Any], query: Mapping[str, Any]) -> Iterator[str]:
-    """Why Hadoop or Java cannot be installed on a host. `found` is the result of hadoop_vm_info for `query`."""
+    """Why Hadoop or Java cannot be installed on a host. `found` is the result of _hadoop_vm_info for `query`."""
     if plan["keep"] and plan["keep"] == found["configured_home"] != found["hadoop_home"]:
         yield unrecorded_problem(plan["keep"])
     missing = {archive["name"]: archive for archive in plan["archives"] if archive["link"] in found["unlinked"]}

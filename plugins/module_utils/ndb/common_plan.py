@@ -22,7 +22,7 @@ _UNITS = ("ndb-mgmd.service", "ndb-datanode.service", "ndb-sql.service")
 class CommonPlan(TypedDict):
     """What is installed of NDB on one host, and what is missing."""
 
-    server: dict[str, Any]  # the result of ndb_server_info
+    server: dict[str, Any]  # the result of _ndb_server_info
     programs: list[str]
     nodes: list[dict[str, Any]]  # the cluster according to the inventory
     connectstring: str
@@ -73,7 +73,7 @@ def host_plan(host: Host) -> CommonPlan:
 
 
 def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **options: Any) -> CommonPlan:
-    """Inspect the host, with further `options` for ndb_server_info, and plan the installation of the programs."""
+    """Inspect the host, with further `options` for _ndb_server_info, and plan the installation of the programs."""
     archive, version = host.archive("ndb_common_archive"), host["ndb_common_package_version"]
     image = host["ndb_common_preinstalled_bin_dir"], host["ndb_common_preinstalled_base_dir"]
     server = host.inspect(

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The logic of ndb_config: inspect the file, binary and management server, then plan, write and reload."""
+"""The logic of _ndb_config: inspect the file, binary and management server, then plan, write and reload."""
 
 from __future__ import annotations
 

@@ -65,7 +65,7 @@ def render(
     """The text of config.ini.
 
     Args:
-        nodes: nodes of the cluster as the filter ndb_nodes describes them.
+        nodes: nodes of the cluster as the filter _describe_nodes describes them.
         layout: everything else but the data nodes' parameters.
         parameters: data node parameters by name.
         newcomers: ids of data nodes that start without a node group.

@@ -35,7 +35,7 @@ class DataNodeState(common.CommonPlan):
 class DataNodePlan(DataNodeState):
     """The state of a data node, and what to write and mount on its host."""
 
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs
     volume: dict[str, str]  # the data volume to format and mount; empty if it is mounted or there is none
 
 
@@ -136,7 +136,7 @@ def datanode_tier_plan(
     Args:
         plans: the plan of each host.
         cluster: the result of ndb_cluster_info.
-        managers: the result of ndb_datanode_info on each management server.
+        managers: the result of _ndb_datanode_info on each management server.
         replicas: the number of data nodes in a node group.
         data_dir: the DataDir of the data nodes.
 
@@ -196,6 +196,6 @@ def datanode_tier_plan(
 
 
 def ndb_known_files(ids: Sequence[int], path: str) -> list[dict[str, Any]]:
-    """Return the entries for vm_files that record which nodes have ever been started."""
+    """Return the entries for _vm_files that record which nodes have ever been started."""
     directory = {"path": posixpath.dirname(path), "state": "directory", "mode": "0755", "force": False}
     return [directory, *([public_file(path, f"{json.dumps(list(ids))}\n")] if ids else [])]

@@ -50,7 +50,7 @@ def disk_problems(
     """Why data nodes with these parameters can fill their disks. A member may keep its size, also to be repaired.
 
     Args:
-        values: the options of ndb_config.
+        values: the options of _ndb_config.
         parameters: the desired ones.
         before: the numeric parameters of the existing cluster; empty before a first start.
         members: the hosts of its nodes.
@@ -95,13 +95,13 @@ def data_node_hosts(
     is_on_aws: bool = False,
     pending: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> dict[str, Any]:
-    """What this run has found on the data node hosts, as the options of ndb_config.
+    """What this run has found on the data node hosts, as the options of _ndb_config.
 
     Args:
-        hosts: by data node host: `state`, the result of ndb_server_info, and `device`, its ndb_datanode_data_device.
+        hosts: by data node host: `state`, the result of _ndb_server_info, and `device`, its ndb_datanode_data_device.
             Each is None if it is not defined.
-        sizes: the results of ndb_server_info for the hosts without a state.
-        probes: the results of ndb_datanode_info for each node. Their disks count only if the device was known.
+        sizes: the results of _ndb_server_info for the hosts without a state.
+        probes: the results of _ndb_datanode_info for each node. Their disks count only if the device was known.
         is_on_aws: whether the collection's settings size the hosts' volumes.
         pending: by host, the instance types (`resizing`) and volumes (`growing`) that check mode has left unchanged.
     """

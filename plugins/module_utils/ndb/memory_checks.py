@@ -85,7 +85,7 @@ def host_memory_problems(values: Mapping[str, Any], needed: int, before: Mapping
     """Why data nodes cannot start on hosts that are smaller than they are sized for. One with data may keep its size.
 
     Args:
-        values: the options of ndb_config.
+        values: the options of _ndb_config.
         needed: bytes of a data node with the desired parameters.
         before: the numeric parameters of the existing cluster; empty before a first start.
     """

@@ -28,7 +28,7 @@ class ManagerPlan(common.CommonPlan):
     config: str  # the path of config.ini
     version: str  # the one to be installed, if the name of the archive or APT component contains it
     service: dict[str, Any]  # the state of its unit
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs
     data_nodes: dict[str, dict[str, Any]]  # by host, as data_node_hosts takes them
     unmeasured: list[str]  # the data node hosts whose memory and CPUs are needed and not yet known
 
@@ -98,6 +98,6 @@ def mgmd_steps(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """The hosts on which each step is pending.
 
     Args:
-        hosts: by host of the play: its `plan`, and `configuration`, the result of ndb_config or None.
+        hosts: by host of the play: its `plan`, and `configuration`, the result of _ndb_config or None.
     """
     return hosts_by_step({name: _host_steps(host["plan"], host["configuration"] or {}) for name, host in hosts.items()})

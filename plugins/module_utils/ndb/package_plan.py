@@ -45,7 +45,7 @@ def package_plan(
     """Plan the installation on one host.
 
     Args:
-        state: the result of ndb_server_info.
+        state: the result of _ndb_server_info.
         setting: ndb_common_package_version.
         cluster: the installed version on each NDB host, management servers first; empty where none is known.
         upgrading: whether this run may replace installed servers.

@@ -81,7 +81,7 @@ def renewed_key_url(url: str, renewals: Sequence[Mapping[str, Any]], fingerprint
 
 
 def method_problems(server: Mapping[str, Any], bin_dir: str, base_dir: str) -> Iterator[str]:
-    """Check that a host, as ndb_server_info describes it, supports its installation method."""
+    """Check that a host, as _ndb_server_info describes it, supports its installation method."""
     if server["conflicts"]:
         yield (
             f"found {', '.join(server['conflicts'])} of another MySQL or MariaDB, expected none with the installation "

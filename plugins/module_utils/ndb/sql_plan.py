@@ -32,7 +32,7 @@ class SqlNodePlan(SqlNodeState):
     """The state of an SQL node, and what to write on its host."""
 
     serves: bool  # whether tasks can connect to the server; false in check mode unless it already runs
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs, or the host is to have no SQL node
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs, or the host is to have no SQL node
     apparmor_profile: str
     apparmor_paths: list[dict[str, str]]
     staging: str  # the directory that becomes the data directory when it is complete
@@ -40,7 +40,7 @@ class SqlNodePlan(SqlNodeState):
 
 
 def host_state(host: Host, **options: Any) -> SqlNodeState:
-    """Inspect one SQL node, with further `options` for ndb_server_info."""
+    """Inspect one SQL node, with further `options` for _ndb_server_info."""
     units = {UNIT: host.paths(*_READ_FILES)}
     plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units=units, files=host.paths(), **options)
     return {**plan, "service": plan["server"]["units"][UNIT]}

@@ -10,7 +10,7 @@ from typing import Any
 
 
 def openwhisk_client_files(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the files as the module vm_files takes them.
+    """Return the files as the module _vm_files takes them.
 
     Args:
         settings: `ca_file` (where the certificates are stored), `certificate`, `old_certificate` (trusted too during a

@@ -115,7 +115,7 @@ def _key_problems(keys: Sequence[str], values: Mapping[str, Any]) -> Iterator[st
 def openwhisk_jar_problems(
     found: Mapping[str, str], selected: Mapping[str, str], main_class: str, host: str, check_mode: bool
 ) -> Iterator[str]:
-    """Compare the jar that namenode_jar_info has found on a host with the selected one."""
+    """Compare the jar that _namenode_jar_info has found on a host with the selected one."""
     if found["jar"]:
         if selected["checksum"] not in ("", found["checksum"]):
             yield (

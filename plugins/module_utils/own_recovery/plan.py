@@ -41,7 +41,7 @@ def own_recovery_plan(
             `generates` each secret, as opposed to a setting that supplies it or a tier that is not deployed.
 
     Returns:
-        `problems` that reject the run; the `files` for vm_files, with secrets; and a `report` for the user.
+        `problems` that reject the run; the `files` for _vm_files, with secrets; and a `report` for the user.
     """
     directory, found = Path(state_dir), {name: one["found"] or {} for name, one in hosts.items()}
     if problem := next(_problems(found, directory, settings), ""):

@@ -124,7 +124,7 @@ def _check_launches(clients: Clients, group: Resource, started: datetime, awaits
 
 
 def listing(module: AnsibleAWSModule) -> dict[str, Any]:
-    """Run the scaling_groups_info module and return its result.
+    """Run the _scaling_groups_info module and return its result.
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
@@ -167,7 +167,7 @@ def state_of(clients: Clients, owner: Owner, name: str) -> dict[str, Any]:
 
 
 def wait(module: AnsibleAWSModule) -> dict[str, Any]:
-    """Run the scaling_groups_wait module and return its result. In check mode, it does not wait.
+    """Run the _scaling_groups_wait module and return its result. In check mode, it does not wait.
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached, or when a group is not settled in time.
     """

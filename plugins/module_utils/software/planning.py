@@ -122,7 +122,7 @@ class Host:
     def rendered(
         self, owner: Mapping[str, str] | None = None, skip: Collection[str] = (), **values: object
     ) -> list[dict[str, Any]]:
-        """Return the files as entries for vm_files. Directories get the `owner`; templates get `values` and `files`."""
+        """Return the entries for _vm_files. Directories get the `owner`; templates get `values` and `files`."""
 
         def entry(file: Mapping[str, str]) -> dict[str, Any]:
             if "template" in file:
@@ -137,7 +137,7 @@ class Host:
 
 
 def public_file(path: str, content: str) -> dict[str, Any]:
-    """Return an entry for vm_files that describes a world-readable file."""
+    """Return an entry for _vm_files that describes a world-readable file."""
     return {"path": path, "content": content, "mode": "0644"}
 
 

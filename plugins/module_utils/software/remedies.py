@@ -51,7 +51,7 @@ def after_the_software(account_problems: Sequence[str]) -> str:
 
 
 def remedies_for(params: Mapping[str, Any]) -> str:
-    """The remedies for the options of software_preflight_info."""
+    """The remedies for the options of _software_preflight_info."""
     published, visible = params["published_images"], params["visible_images"]
     selected = {image.get("id") for image in params["images"].values()}
     # A tier without an AMI setting gets its published image if that is visible

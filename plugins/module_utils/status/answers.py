@@ -21,7 +21,7 @@ def status_schema(
 
     Args:
         schema: the result of ndb_schema_info.
-        namespaces: the results of hopsfs_namespace_info, in a loop over the databases.
+        namespaces: the results of _hopsfs_namespace_info, in a loop over the databases.
         settings: the schema's `database`, the number of `deployments`, and the database of each of the `file_systems`.
     """
     if "version" not in schema:

@@ -146,7 +146,7 @@ def _restore(evidence: Evidence) -> Finding | None:
 
 
 def _backup_in(note: str) -> dict[str, str]:
-    """The variables that select a backup. The public module ndb_tables accepts any text as a note."""
+    """The variables that select a backup. The module _ndb_tables accepts any text as a note."""
     try:
         found = dict(json.loads(note))
     except (TypeError, ValueError):

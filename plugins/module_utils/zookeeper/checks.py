@@ -44,7 +44,7 @@ def host_problems(server: Mapping[str, Any], given: Mapping[str, Any]) -> Iterat
     """Check a host before the installation.
 
     Args:
-        server: the result of zookeeper_server_info.
+        server: the result of _zookeeper_server_info.
         given: `missing_packages`, `preinstalled_home`, `heap_mb`, `jvm_options`, `log_dir` and `stop_foreign_server`.
     """
     if given["missing_packages"] and not server["apt"]:
@@ -98,7 +98,7 @@ def zookeeper_join_problems(
     """Check a new server before its first start.
 
     Args:
-        server: the result of zookeeper_server_info.
+        server: the result of _zookeeper_server_info.
         live: the result of zookeeper_info.
         given: its `id`, `data_dir` and `log_dir`, the servers that are `absent` from the run, and `mixed_data`.
     """

@@ -25,7 +25,7 @@ _MARKERS = {
 class ServerState(TypedDict):
     """The current state of the ZooKeeper server on one host."""
 
-    server: dict[str, Any]  # the result of zookeeper_server_info
+    server: dict[str, Any]  # the result of _zookeeper_server_info
     directories: list[str]
 
 
@@ -40,11 +40,11 @@ class ServerPlan(ServerState):
     owner: dict[str, str]  # `owner` and `group` of its files
     settings: dict[str, Any]  # for zoo.cfg
     has_settings: bool  # whether the server has these settings; only the phase preflight compares them
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs
 
 
 def host_state(host: Host, **options: Any) -> ServerState:
-    """Inspect one server, with further `options` for zookeeper_server_info."""
+    """Inspect one server, with further `options` for _zookeeper_server_info."""
     server = host.inspect(
         "lambdafs.cluster._zookeeper_server_info",
         method=_method(host),

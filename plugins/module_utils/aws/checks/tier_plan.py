@@ -14,7 +14,7 @@ _NODE_GROUPS = ("core", "invoker")
 
 
 def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the `tiers` for aws_preflight_info and the `billed` resources for aws_planned_costs.
+    """Return the `tiers` for _aws_preflight_info and the `billed` resources for aws_planned_costs.
 
     Args:
         settings: the tiers' lambdafs_* variables by name. Numbers may be strings.

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Logic of the ec2_host_keys module: copies host keys from EC2 console output and tags to a known_hosts file."""
+"""Logic of the _ec2_host_keys module: copies host keys from EC2 console output and tags to a known_hosts file."""
 
 from __future__ import annotations
 

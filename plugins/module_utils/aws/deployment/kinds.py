@@ -159,7 +159,7 @@ KINDS: tuple[Kind, ...] = (
         "SubnetCidrReservationId",
         name_key="Cidr",
     ),
-    # Listed by deployment_services, because their APIs have no filters
+    # Listed by services.py, because their APIs have no filters
     Kind("eks_clusters", "EKS cluster", "eks", "list_clusters", (), "arn", name_key="name", state_path=("status",)),
     Kind(
         "eks_nodegroups",

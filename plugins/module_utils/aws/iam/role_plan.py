@@ -19,7 +19,7 @@ def iam_role_plan(
 
     Args:
         wanted: the `name`, `description`, `trust` policy and managed `policies` of each role.
-        found: the existing roles, from iam_roles_info.
+        found: the existing roles, from _iam_roles_info.
         boundary: the ARN of the permissions boundary, or empty.
         path: the IAM path of the deployment.
         tags: the tags of the deployment.

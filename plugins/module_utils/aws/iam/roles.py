@@ -38,7 +38,7 @@ def list_roles(client: Any, params: Mapping[str, Any]) -> list[Item]:
 
 
 def roles_info(client: Any, params: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the result of the module iam_roles_info."""
+    """Return the result of the module _iam_roles_info."""
     return {
         "changed": False,
         "roles": list_roles(client, params),

@@ -77,7 +77,7 @@ def rules_with_address(rules: Rules, address: str, day: date, *, dates_all: bool
 
 
 def allow_ssh(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
-    """The result of the ec2_ssh_access module. Errors are only warnings, because SSH may work anyway."""
+    """The result of the _ec2_ssh_access module. Errors are only warnings, because SSH may work anyway."""
     try:
         return _allow_ssh(task, warn)
     except (AnsibleAWSError, HTTPException, OSError, ValueError) as error:

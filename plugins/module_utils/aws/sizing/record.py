@@ -15,7 +15,7 @@ from .tags import changed_tags, decode
 
 
 def record_sizing(task: Any) -> dict[str, Any]:
-    """The result of the module deployment_sizing.
+    """The result of the module _deployment_sizing.
 
     Raises:
         AnsibleAWSError: EC2 refuses a request, or a tag cannot be read.

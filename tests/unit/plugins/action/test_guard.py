@@ -1,4 +1,4 @@
-"""The action guard, in real runs on hosts that are local or unreachable."""
+"""The action _guard, in real runs on hosts that are local or unreachable."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The module hadoop_config_info names what another module would change, and changes nothing itself."""
+"""The module _hadoop_config_info names what another module would change, and changes nothing itself."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ SOCKET = {"login_socket": "/nonexistent/mysqld.sock"}
 
 
 def config(root: Path, **more: Any) -> dict[str, Any]:
-    """Arguments of ndb_config for a first run."""
+    """Arguments of _ndb_config for a first run."""
     nodes = [("m", 1, "mgmd"), ("d", 3, "datanode"), ("e", 4, "datanode"), ("m", 145, "sql")]
     return {
         "owner": root.owner(),
@@ -89,7 +89,7 @@ def test_an_impossible_configuration_is_rejected_in_one_line(
 
 
 def ran(root: Path, **more: Any) -> dict[str, Any]:
-    """Arguments of ndb_config where a management server has run with what `more` gave, and is down."""
+    """Arguments of _ndb_config where a management server has run with what `more` gave, and is down."""
     assert "failed" not in run_module(ndb_config, **config(root, **more))
     (root / "cache").mkdir()
     (root / "cache" / "ndb_1_config.bin.1").touch()

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The module vm_files as Ansible runs it, in this process."""
+"""The module _vm_files as Ansible runs it, in this process."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ NOBODY = [{"name": "zk-0", "host": "127.0.0.1", "port": 1}]
 
 
 def config(root: Path, **more: Any) -> dict[str, Any]:
-    """Arguments of zookeeper_config."""
+    """Arguments of _zookeeper_config."""
     return {
         "path": str(root / "conf/zoo.cfg"),
         "settings": {"dataDir": str(root / "data"), "tickTime": 1000},

@@ -1,4 +1,4 @@
-"""By fingerprints a file differs just where the module vm_files would change it."""
+"""By fingerprints a file differs just where the module _vm_files would change it."""
 
 from __future__ import annotations
 
