@@ -198,6 +198,28 @@ def test_drivers_and_clients(inspected: dict[str, Any], steps: list[str]) -> Non
     assert [step for step, is_pending in roles.value("__driver_vm_steps").items() if is_pending] == steps
 
 
+@pytest.mark.parametrize(
+    ("role", "name", "results", "given", "steps"),
+    [
+        ("zookeeper", "__zookeeper_steps", {}, {"_zookeeper_live": ENSEMBLE}, {"configure", "start", "start_exporter"}),
+        (
+            "ndb_mgmd",
+            "__ndb_mgmd_steps",
+            {"__ndb_mgmd_configuration": {"in_place": True}},
+            {},
+            {"configure", "start", "start_shutdown_unit"},
+        ),
+        ("ndb_datanode", "_ndb_datanode_steps", {}, QUERIED, {"configure", "start", "record"}),
+        ("ndb_sql", "__ndb_sql_steps", {"__ndb_sql_running": sql_status()}, {}, {"start"}),
+    ],
+)
+def test_forced_steps_neither_stop_nor_restart_a_server(
+    monkeypatch: pytest.MonkeyPatch, role: str, name: str, results: Any, given: Any, steps: set[str]
+) -> None:
+    monkeypatch.setenv("LAMBDAFS_FORCE_STEPS", "1")
+    assert pending(role, name, None, results, **given).keys() == steps
+
+
 RUNNING = {"id": "i-1", "state": "running", "public_ip_address": "203.0.113.1"}
 
 

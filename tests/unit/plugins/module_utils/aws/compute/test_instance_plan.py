@@ -196,3 +196,12 @@ def test_fixed_addresses_of_the_wanted_vms_are_reserved_once() -> None:
 def test_a_fixed_address_outside_the_subnets_is_a_problem() -> None:
     (problem,) = plan([tier(count=1, private_ips=["10.9.0.10"])], [])["problems"]
     assert "10.9.0.10 in lambdafs_zookeeper_private_ips" in problem
+
+
+@pytest.mark.parametrize(("forced", "indexes"), [("", [2]), ("1", [0, 2])])
+def test_a_forced_step_applies_existing_vms_but_does_not_resize_them(
+    monkeypatch: pytest.MonkeyPatch, forced: str, indexes: list[int]
+) -> None:
+    monkeypatch.setenv("LAMBDAFS_FORCE_STEPS", forced)
+    found = plan([tier()], [vm(0), vm(1, instance_type="t3.small")])
+    assert [one["index"] for one in found["apply"]] == indexes

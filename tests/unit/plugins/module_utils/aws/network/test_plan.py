@@ -229,3 +229,9 @@ def test_a_setting_that_cannot_take_effect_is_rejected(wanted, setting):
     (problem,) = plan(**wanted)["problems"]
     assert setting in problem
     assert plan(EMPTY, **wanted)["problems"] == plan(zones=["a", "b"])["problems"] == []
+
+
+def test_forced_steps_leave_an_external_vpc_and_its_gateway_alone(monkeypatch):
+    monkeypatch.setenv("LAMBDAFS_FORCE_STEPS", "1")
+    assert outdated(plan()) == ["vpc", "internet_gateway", "nat_gateway", "public", "private"]
+    assert outdated(plan(vpcs=[EXTERNAL])) == ["nat_gateway", "public", "private"]
