@@ -68,6 +68,10 @@ def apply() -> None:
 
     def create_version(self: Any, data: dict[str, Any], description: str) -> Any:
         """Launches need the user data as moto stores that of a first version."""
+        if "TagSpecifications" in data:  # moto adds the tags of the template itself, which EC2 keeps apart
+            data["TagSpecifications"] = [
+                one for one in data["TagSpecifications"] if one["ResourceType"] != "launch-template"
+            ]
         parsed = {"UserData": parse_user_data(str(data["UserData"]))} if data.get("UserData") else {}
         return original_version(self, data | parsed, description)
 

@@ -294,3 +294,13 @@ def test_a_start_counts_as_the_last_launch(ec2: Any) -> None:
     ec2.start_instances(InstanceIds=[created["InstanceId"]])
     (found,) = ec2.describe_instances(InstanceIds=[created["InstanceId"]])["Reservations"]
     assert found["Instances"][0]["LaunchTime"] >= created["LaunchTime"]
+
+
+def test_the_tags_of_a_launch_template_are_not_in_its_data(ec2: Any) -> None:
+    tags = [{"Key": "Cluster", "Value": "ours"}]
+    data = {"TagSpecifications": [{"ResourceType": "instance", "Tags": tags}]}
+    own = [{"ResourceType": "launch-template", "Tags": tags}]
+    ec2.create_launch_template(LaunchTemplateName="tagged", LaunchTemplateData=data, TagSpecifications=own)
+    (version,) = ec2.describe_launch_template_versions(LaunchTemplateName="tagged")["LaunchTemplateVersions"]
+    assert version["LaunchTemplateData"]["TagSpecifications"] == data["TagSpecifications"]
+    assert ec2.describe_launch_templates(LaunchTemplateNames=["tagged"])["LaunchTemplates"][0]["Tags"] == tags
