@@ -73,6 +73,7 @@
       http_endpoint: enabled
       http_tokens: required
     tags: "{{ __lambdafs_tags | combine(item.tags) }}"
+    purge_tags: false
     aws_config:
       retries: {max_attempts: 2} # the module has retries of its own
   loop: "{{ _aws_compute_plan.apply }}"
