@@ -58,5 +58,5 @@ def test_an_option_that_only_the_task_has_is_found(complete, tmp_path):
     tasks, module = edited.checkout / "roles/aws_scaling/tasks/groups.yml", "module: amazon.aws.ec2_launch_template\n"
     tasks.write_text(tasks.read_text("utf-8").replace(module, f"{module}    ebs_optimized: true\n"), "utf-8")
     dry_run = ("site.yml", "--tags", "scaling", "--check")
-    complete.play(*dry_run, environment=FORCED).unchanged()
+    assert "\nchanged: " not in complete.play(*dry_run, environment=FORCED).succeeded().of_task(TEMPLATES)
     assert "\nchanged: " in edited.play(*dry_run, environment=FORCED).succeeded().of_task(TEMPLATES)
