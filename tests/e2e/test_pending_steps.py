@@ -33,7 +33,6 @@ SKIPPED_BY_PLANS = (
     Task("Write the management server's systemd units, scripts and directories"),
     Task("Enable and start the management server"),
     Task("Enable the unit that delays shutdown until the data nodes have stopped"),
-    Task("Mount the data volume"),
     Task("Write the data node's systemd unit, scripts and data directory"),
     Task("Enable the data node, and start it unless it is new to an existing cluster"),
     Task("Record the started node IDs on the data nodes"),

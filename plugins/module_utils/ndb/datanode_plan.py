@@ -79,7 +79,7 @@ def _problems(host: Host, server: Mapping[str, Any]) -> Iterator[str]:
 def _volume(disk: Mapping[str, Any], directory: str, file_system: str) -> dict[str, str]:
     # With nofail, a missing volume stops the data node from starting, but the host still boots
     mount = {"src": f"LABEL={_LABEL}", "path": directory, "fstype": file_system, "opts": "defaults,noatime,nofail"}
-    if not disk["device"] or (disk["mount"] == list(mount.values()) and not is_forced()):
+    if not disk["device"] or disk["mount"] == list(mount.values()):
         return {}
     return {**mount, "device": disk["device"], "label": _LABEL}
 
