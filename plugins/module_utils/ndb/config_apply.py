@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The logic of ndb_config: inspect the file, binary and management server, then plan, write and reload."""
+"""The logic of _ndb_config: inspect the file, binary and management server, then plan, write and reload."""
 
 from __future__ import annotations
 
@@ -236,6 +236,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "in_place": not written and not runs_otherwise,
         "restart": restart,
         "changes": [change.as_result() for change in changes],
+        "report": plan.restart_report(changes),
         "newcomers": sorted(new),
         "parameters": parameters,
         "needed_memory_mb": needed // MIB,

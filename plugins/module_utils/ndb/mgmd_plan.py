@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..common.steps import hosts_by_step
+from ..common.steps import hosts_by_step, is_forced
 from ..software.planning import Host, pending_files
 from . import common_plan as common
 from .foreign_servers import foreign_server_problem
@@ -28,7 +28,7 @@ class ManagerPlan(common.CommonPlan):
     config: str  # the path of config.ini
     version: str  # the one to be installed, if the name of the archive or APT component contains it
     service: dict[str, Any]  # the state of its unit
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs
     data_nodes: dict[str, dict[str, Any]]  # by host, as data_node_hosts takes them
     unmeasured: list[str]  # the data node hosts whose memory and CPUs are needed and not yet known
 
@@ -87,8 +87,8 @@ def _host_steps(plan: ManagerPlan, configuration: Mapping[str, Any]) -> dict[str
     """Whether each step is pending on one host."""
     return {
         "configure": plan["files"] or not (plan["is_current"] and configuration.get("in_place")),
-        "start": not plan["service"]["settled"],
-        "start_shutdown_unit": not plan["server"]["units"][SHUTDOWN_UNIT]["settled"],
+        "start": not plan["service"]["settled"] or is_forced(),
+        "start_shutdown_unit": not plan["server"]["units"][SHUTDOWN_UNIT]["settled"] or is_forced(),
         "wait": not plan["service"]["running"],
         "restart": plan["service"]["restart_reasons"],
     }
@@ -98,6 +98,6 @@ def mgmd_steps(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """The hosts on which each step is pending.
 
     Args:
-        hosts: by host of the play: its `plan`, and `configuration`, the result of ndb_config or None.
+        hosts: by host of the play: its `plan`, and `configuration`, the result of _ndb_config or None.
     """
     return hosts_by_step({name: _host_steps(host["plan"], host["configuration"] or {}) for name, host in hosts.items()})

@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass
 from typing import Any, TypedDict
 
+from ..common.steps import is_forced
 from ..common.tier_index import own_host
 from ..settings.paths import local_source
 from ..vms.fingerprints import differing_files
@@ -121,7 +122,7 @@ class Host:
     def rendered(
         self, owner: Mapping[str, str] | None = None, skip: Collection[str] = (), **values: object
     ) -> list[dict[str, Any]]:
-        """Return the files as entries for vm_files. Directories get the `owner`; templates get `values` and `files`."""
+        """Return the entries for _vm_files. Directories get the `owner`; templates get `values` and `files`."""
 
         def entry(file: Mapping[str, str]) -> dict[str, Any]:
             if "template" in file:
@@ -136,10 +137,10 @@ class Host:
 
 
 def public_file(path: str, content: str) -> dict[str, Any]:
-    """Return an entry for vm_files that describes a world-readable file."""
+    """Return an entry for _vm_files that describes a world-readable file."""
     return {"path": path, "content": content, "mode": "0644"}
 
 
 def pending_files(files: Sequence[Mapping[str, Any]], server: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return all files if any of them differs from the host's `fingerprints`, otherwise none."""
-    return list(files) if differing_files(files, server["fingerprints"]) else []
+    return list(files) if differing_files(files, server["fingerprints"]) or is_forced() else []

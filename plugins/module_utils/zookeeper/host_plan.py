@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
+from ..common.steps import is_forced
 from ..software.archive_names import decompressors
 from ..software.planning import Archive, Host, pending_files
 from . import inventory
@@ -24,7 +25,7 @@ _MARKERS = {
 class ServerState(TypedDict):
     """The current state of the ZooKeeper server on one host."""
 
-    server: dict[str, Any]  # the result of zookeeper_server_info
+    server: dict[str, Any]  # the result of _zookeeper_server_info
     directories: list[str]
 
 
@@ -39,11 +40,11 @@ class ServerPlan(ServerState):
     owner: dict[str, str]  # `owner` and `group` of its files
     settings: dict[str, Any]  # for zoo.cfg
     has_settings: bool  # whether the server has these settings; only the phase preflight compares them
-    files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
+    files: list[Mapping[str, Any]]  # for _vm_files; empty if none differs
 
 
 def host_state(host: Host, **options: Any) -> ServerState:
-    """Inspect one server, with further `options` for zookeeper_server_info."""
+    """Inspect one server, with further `options` for _zookeeper_server_info."""
     server = host.inspect(
         "lambdafs.cluster._zookeeper_server_info",
         method=_method(host),
@@ -96,7 +97,7 @@ def host_plan(host: Host) -> ServerPlan:
         "complete": server["installed"] and not packages and not needs_user,
         "owner": host.owner("zookeeper", server["user_exists"]),
         "settings": {**settings, **(metrics if server["prometheus_provider"] else {})},
-        "has_settings": bool(server.get("configured")),
+        "has_settings": bool(server.get("configured")) and not is_forced(),
         "files": pending_files(_files(host, server, server_id), server),
     }
     if host.checks:

@@ -139,7 +139,7 @@ def test_management_servers(found: dict[str, Any], last: dict[str, Any], steps: 
 def sql_status(known: int = 2, connected: int = 2) -> dict[str, Any]:
     counts = {"Ndb_number_of_data_nodes": known, "Ndb_number_of_ready_data_nodes": connected}
     rows = [{"Variable_name": name, "Value": str(count)} for name, count in counts.items()]
-    return {"query_result": [[{"SUPPORT": "YES"}], rows]}
+    return {"query_result": [rows]}
 
 
 @pytest.mark.parametrize(
@@ -148,8 +148,8 @@ def sql_status(known: int = 2, connected: int = 2) -> dict[str, Any]:
         ({}, None, []),
         (units("ndb-sql", settled=False), None, ["start"]),
         (units("ndb-sql", restart_reasons=["my.cnf"]), None, ["restart"]),
-        ({}, {"skipped": True}, ["wait"]),
-        ({}, {"query_result": [[{"SUPPORT": "NO"}], []]}, ["wait"]),
+        ({}, {"skipped": True}, []),
+        ({}, {"query_result": [[]]}, ["restart"]),
         ({}, sql_status(known=1, connected=1), ["restart"]),
         ({}, sql_status(connected=1), ["reconnect"]),
     ],
@@ -196,6 +196,28 @@ def test_drivers_and_clients(inspected: dict[str, Any], steps: list[str]) -> Non
     roles = on_server("driver_vm", driver_vm_system="hopsfs", __driver_vm_inspected=inspected)
     roles.plan("driver_vm")
     assert [step for step, is_pending in roles.value("__driver_vm_steps").items() if is_pending] == steps
+
+
+@pytest.mark.parametrize(
+    ("role", "name", "results", "given", "steps"),
+    [
+        ("zookeeper", "__zookeeper_steps", {}, {"_zookeeper_live": ENSEMBLE}, {"configure", "start", "start_exporter"}),
+        (
+            "ndb_mgmd",
+            "__ndb_mgmd_steps",
+            {"__ndb_mgmd_configuration": {"in_place": True}},
+            {},
+            {"configure", "start", "start_shutdown_unit"},
+        ),
+        ("ndb_datanode", "_ndb_datanode_steps", {}, QUERIED, {"configure", "start", "record"}),
+        ("ndb_sql", "__ndb_sql_steps", {"__ndb_sql_running": sql_status()}, {}, {"start"}),
+    ],
+)
+def test_forced_steps_neither_stop_nor_restart_a_server(
+    monkeypatch: pytest.MonkeyPatch, role: str, name: str, results: Any, given: Any, steps: set[str]
+) -> None:
+    monkeypatch.setenv("LAMBDAFS_FORCE_STEPS", "1")
+    assert pending(role, name, None, results, **given).keys() == steps
 
 
 RUNNING = {"id": "i-1", "state": "running", "public_ip_address": "203.0.113.1"}

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ...common.aws_resources import Resource, has_tags
+from ...common.steps import is_forced
 
 
 def iam_role_plan(
@@ -18,7 +19,7 @@ def iam_role_plan(
 
     Args:
         wanted: the `name`, `description`, `trust` policy and managed `policies` of each role.
-        found: the existing roles, from iam_roles_info.
+        found: the existing roles, from _iam_roles_info.
         boundary: the ARN of the permissions boundary, or empty.
         path: the IAM path of the deployment.
         tags: the tags of the deployment.
@@ -27,7 +28,7 @@ def iam_role_plan(
     return [
         {**role, "boundary": "" if role["name"] in existing else boundary}
         for role in wanted
-        if role["name"] not in existing or not _matches(existing[role["name"]], role, path, tags)
+        if role["name"] not in existing or not _matches(existing[role["name"]], role, path, tags) or is_forced()
     ]
 
 
