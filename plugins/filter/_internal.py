@@ -128,11 +128,10 @@ from ..module_utils.state.databases import default_databases
 from ..module_utils.state.records import recorded_tags
 from ..module_utils.state.renewal_plan import renewal_plan
 from ..module_utils.state.sync import shared_state
-from ..module_utils.status.answers import status_answers, status_schema
+from ..module_utils.status.answers import status_schema
 from ..module_utils.status.html import status_html
 from ..module_utils.status.page import cost_lines, status_page
-from ..module_utils.status.report import status_report
-from ..module_utils.status.verdict import status_with_problems
+from ..module_utils.status.plan import status_plan
 from ..module_utils.teardown_losses.plan import aws_teardown_losses, own_teardown_losses, teardown_hosts
 from ..module_utils.upgrade.plan import upgrade_plan
 from ..module_utils.vms.inventory import identity_problem, vm_problems
@@ -314,12 +313,10 @@ FUNCTIONS: list[Callable[..., Any]] = [
     sql_tier_plan,
     ssh_options,
     start_shortage,
-    status_answers,
     status_html,
     status_page,
-    status_report,
+    status_plan,
     status_schema,
-    status_with_problems,
     still_running,
     stopped_resize_problems,
     storable_settings,

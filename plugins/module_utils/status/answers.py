@@ -8,12 +8,6 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 
-def status_answers(hosts: Iterable[str], hostvars: Mapping[str, Any], fact: str) -> list[Mapping[str, Any]]:
-    """Return the answer that each host stored in `fact`, or an empty answer if the run skipped the host."""
-    skipped = {"problem": "not queried: this run skipped it", "servers": [], "nodes": [], "wanted": 0, "schema": {}}
-    return [hostvars[host].get(fact, {**skipped, "name": host}) for host in hosts]
-
-
 def status_schema(
     schema: Mapping[str, Any], namespaces: Iterable[Mapping[str, Any]], settings: Mapping[str, Any]
 ) -> dict[str, Any]:

@@ -40,6 +40,8 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.aws_prices
   vars:
-    aws_prices_instance_types: "{{ __status_types }}"
+    aws_prices_instance_types: >-
+      {{ __status_resources.instances | map(attribute='instance_type')
+         + __status_resources.eks_nodegroups | map(attribute='instance_types') | flatten }}
     _aws_prices_spot_types: >-
       {{ __status_resources.instances | selectattr('instance_lifecycle', 'defined') | map(attribute='instance_type') }}

@@ -40,4 +40,18 @@
 
 - name: Store the NDB status for the report
   ansible.builtin.set_fact:
-    __status_ndb_answer: "{{ __status_ndb_view }}"
+    __status_ndb_answer:
+      name: "{{ inventory_hostname }}"
+      problem: >-
+        {{ __status_ndb_problem
+           | default('no SSH: ' ~ _ndb_sql_plan.msg | regex_replace('^Task failed: ', '')
+                     if _ndb_sql_plan.unreachable | default(false) else '') }}
+      nodes: "{{ __status_ndb.nodes | default([]) }}"
+      schema: >-
+        {{ __status_schema | default({})
+           | lambdafs.cluster._status_schema(__status_namespaces.results | default([]), __status_schema_settings) }}
+  vars:
+    __status_schema_settings:
+      database: "{{ ndb_sql_database }}"
+      deployments: "{{ ndb_sql_deployments | int }}"
+      file_systems: {λFS: "{{ lambdafs_ndb_database }}", HopsFS: "{{ lambdafs_hopsfs_database }}"}

@@ -21,4 +21,12 @@
 
 - name: Store the OpenWhisk status for the report
   ansible.builtin.set_fact:
-    __status_openwhisk_answer: "{{ __status_openwhisk }}"
+    __status_openwhisk_answer:
+      problem: "{{ __status_openwhisk_problem | default('') }}"
+      stopped: "{{ _eks_openwhisk_status_nodes.resources | default([none]) | length == 0 }}"
+      release: "{{ _eks_openwhisk_listed_releases.stdout | default('[]', true) | from_json | first | default({}) }}"
+      api_host: "{{ _eks_openwhisk_found_host | default('') }}"
+      wanted: "{{ lambdafs_namenode_deployments }}"
+      deployments: "{{ _eks_openwhisk_registered.deployments | default([]) }}"
+      namenodes: "{{ _eks_openwhisk_namenodes.namenodes | default({}) }}"
+      token_problem: "{{ _eks_openwhisk_namenodes.token_problem | default('') }}"

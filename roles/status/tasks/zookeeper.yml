@@ -1,5 +1,5 @@
 ---
-# Runs on the ZooKeeper VMs, and stores each result in __status_answer
+# Runs on the ZooKeeper VMs, and stores each result in __status_zookeeper_answer
 - name: Query the ZooKeeper status
   become: true
   ignore_unreachable: true
@@ -35,4 +35,15 @@
 
 - name: Store the ZooKeeper status for the report
   ansible.builtin.set_fact:
-    __status_answer: "{{ __status_zookeeper }}"
+    __status_zookeeper_answer:
+      name: "{{ inventory_hostname }}"
+      problem: >-
+        {{ __status_problem
+           | default('no SSH: ' ~ _zookeeper_plan.msg | regex_replace('^Task failed: ', '')
+                     if _zookeeper_plan.unreachable | default(false) else '') }}
+      servers: "{{ __status_ensemble.servers | default([]) }}"
+      leader: "{{ __status_ensemble.leader | default('') }}"
+      quorum: "{{ __status_ensemble.quorum | default(false) }}"
+      wanted: "{{ __status_tree.wanted | default(0) }}"
+      missing: "{{ __status_tree.created | default([]) }}"
+      roots: "{{ zookeeper_deployments | int }}"

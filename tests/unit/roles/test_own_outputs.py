@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cach
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.outputs import is_foreign, kubeconfig_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import publishing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import status_report
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -142,8 +143,8 @@ def test_what_the_roles_write_is_ours(tmp_path):
         "groups": {"all": ["a"], "aws_ec2": ["a"], "zookeeper": ["a"]},
         "hostvars": {"a": {"private_ip_address": "127.0.0.1"}},
     }
-    roles = Roles("settings", "deployment_metrics", "experiment", nothing={kind.name: [] for kind in KINDS}, **hosts)
-    report = "nothing | lambdafs.cluster._status_report('ours', 'eu-west-1')"
+    report = status_report({kind.name: [] for kind in KINDS}, "ours", "eu-west-1")
+    roles = Roles("settings", "deployment_metrics", "experiment", report=report, **hosts)
     written = {
         "alerts.yml": roles.render("deployment_metrics", "alerts.yml.j2"),
         "dashboard.json": (ROOT / "roles/deployment_metrics/files/dashboard.json").read_text(encoding="utf-8"),
@@ -151,8 +152,8 @@ def test_what_the_roles_write_is_ours(tmp_path):
         "groups.json": roles.value("__experiment_groups_found | to_nice_json"),
         "prices.json": json.dumps(load(None, "eu-west-1", 0, "prices")),
         "prometheus.yml": roles.render("deployment_metrics", "prometheus.yml.j2"),
-        "status.html": roles.value(f"{report} | lambdafs.cluster._status_html('now')"),
-        "status.json": roles.value(f"{report} | to_nice_json"),
+        "status.html": roles.value("report | lambdafs.cluster._status_html('now')"),
+        "status.json": roles.value("report | to_nice_json"),
     }
     for name, text in written.items():
         (tmp_path / name).write_text(text, encoding="utf-8")

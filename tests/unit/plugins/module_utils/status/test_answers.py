@@ -1,14 +1,8 @@
 """The results of the status role's tasks, as the report needs them."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.answers import status_answers, status_schema
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.answers import status_schema
 
 SETTINGS = {"database": "hops", "deployments": 4, "file_systems": {"λFS": "hops", "HopsFS": "hops"}}
-
-
-def test_a_skipped_host_has_an_empty_answer():
-    queried, skipped = status_answers(["a", "b"], {"a": {"answer": {"name": "a"}}, "b": {}}, "answer")
-    assert queried == {"name": "a"}
-    assert (skipped["name"], skipped["problem"], skipped["nodes"]) == ("b", "not queried: this run skipped it", [])
 
 
 def test_a_schema_that_was_not_queried_is_empty():
