@@ -28,6 +28,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         result: dict[str, Any] = super().run(tmp, task_vars)
         arguments = dict(self._task.args)
         module = arguments.pop("module")
+        arguments |= arguments.pop("arguments", {})
         connection = {name: value for name, value in arguments.items() if name in _CONNECTION}
 
         def execute(name: str, options: Mapping[str, Any]) -> dict[str, Any]:

@@ -22,6 +22,9 @@ options:
     description: Fully qualified name of the module.
     type: str
     required: true
+  arguments:
+    description: Further options of the module, for a task that gets them from a plan.
+    type: dict
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:

@@ -39,15 +39,7 @@
     region: "{{ lambdafs_region }}"
     template_name: "{{ item.name }}"
     source_version: "{{ item.source_version | default('latest') }}"
-    image_id: "{{ item.data.image_id }}"
-    instance_type: "{{ item.data.instance_type }}"
-    instance_market_options: "{{ item.data.instance_market_options | default(omit) }}"
-    key_name: "{{ item.data.key_name }}"
-    user_data: "{{ item.data.user_data | default(omit) }}"
-    network_interfaces: "{{ item.data.network_interfaces }}"
-    block_device_mappings: "{{ item.data.block_device_mappings }}"
-    metadata_options: "{{ item.data.metadata_options }}"
-    tag_specifications: "{{ item.data.tag_specifications }}"
+    arguments: "{{ item.data }}" # from template_data, with which the plan has compared the template
     tags: "{{ item.tags }}"
     purge_tags: false
   loop: "{{ _aws_scaling_steps.templates }}"

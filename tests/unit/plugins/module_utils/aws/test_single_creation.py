@@ -104,7 +104,7 @@ def test_the_tasks_of_a_network_leave_one_of_each(api, tmp_path):
 
     dns = {"dns_support": True, "dns_hostnames": True}
     tasks = [
-        task("ec2_vpc_net", "network", name="named", cidr_block="10.0.0.0/16", **dns),
+        task("ec2_vpc_net", "network", name="named", cidr_block="10.0.0.0/16", arguments=dns),
         task("ec2_vpc_igw", "gateway", vpc_id="{{ network.vpc.id }}"),
         task("ec2_eip", "address", in_vpc=True),
         {"debug": {"msg": "IDs {{ network.vpc.id }} {{ gateway.gateway_id }} {{ address.allocation_id }}"}},
