@@ -2,7 +2,7 @@
 # Times playbooks in a lab of its own, and counts their AWS requests.
 # 1. Reruns on one deployment: those of this checkout, and of the commit BASE if set, with the accelerator on and off.
 # 2. site.yml from an empty account with waits like AWS's, and a rerun without and with CLIENTS clients (200).
-# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml and status.yml, at trial size)
+# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 without the rejected run, at trial size)
 #        bench/run.sh --experiment         (only bench/experiment.py, at trial size)
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -58,8 +58,8 @@ repeat_all() { # what the names begin with, and the checkout
   local play="cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $settings"
   repeat "$1-site" "$play site.yml"
   repeat "$1-status" "$play playbooks/status.yml"
-  [ -z "$quick" ] || return 0
   repeat "$1-ndb" "$play site.yml --tags ndb"
+  [ -z "$quick" ] || return 0
   repeat "$1-refused" --ignore-failure "$play site.yml -e lambdafs_ndb_replicas=7"
 }
 
