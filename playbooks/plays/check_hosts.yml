@@ -9,8 +9,6 @@
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
-    roles:
-      - role: lambdafs.cluster.members
   tasks:
     - name: Check the VMs
       ansible.builtin.import_role:
@@ -55,6 +53,8 @@
   hosts: driver_lambdafs:driver_hopsfs:!left_out
   tags: [configure, driver]
   <<: *on_vms
+  roles:
+    - role: lambdafs.cluster.members
   tasks:
     - name: Check the VMs
       ansible.builtin.import_role:
@@ -71,6 +71,8 @@
   hosts: client_lambdafs:client_hopsfs:namenode_hopsfs:!left_out
   tags: [configure, driver]
   <<: *on_vms
+  roles:
+    - role: lambdafs.cluster.members
   tasks:
     - name: End the play if the deployment is on AWS or has no new host
       ansible.builtin.meta: end_play

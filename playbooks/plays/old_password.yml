@@ -19,8 +19,6 @@
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
-  roles:
-    - role: lambdafs.cluster.members
   tasks:
     - name: Keep the old password if this run has skipped hosts or tasks
       ansible.builtin.meta: end_play

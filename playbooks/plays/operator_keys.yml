@@ -9,8 +9,6 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [provision, compute]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: End the play if no keys are listed
       ansible.builtin.meta: end_play

@@ -35,8 +35,6 @@
     any_errors_fatal: true
     max_fail_percentage: 0
     tags: [configure, ndb]
-    roles:
-      - role: lambdafs.cluster.members
   tasks:
     - name: Stop the SQL node
       ansible.builtin.import_role:
@@ -105,6 +103,8 @@
 - name: Start new data nodes
   hosts: ndb_datanode
   <<: *on_vms
+  roles:
+    - role: lambdafs.cluster.values
   tasks:
     - name: End the play if there are no new data nodes
       ansible.builtin.meta: end_play

@@ -9,8 +9,6 @@
     strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
-    roles:
-      - role: lambdafs.cluster.members
   tasks:
     - name: Check the ensemble and its znodes
       ansible.builtin.import_role:
@@ -68,6 +66,8 @@
   hosts: driver_lambdafs:driver_hopsfs:!left_out
   tags: [verify, driver]
   <<: *on_vms
+  roles:
+    - role: lambdafs.cluster.members
   tasks:
     - name: Check every connection and run the basic test
       ansible.builtin.import_role:
@@ -82,6 +82,8 @@
   hosts: namenode_hopsfs:!left_out
   tags: [verify, driver]
   <<: *on_vms
+  roles:
+    - role: lambdafs.cluster.members
   tasks:
     - name: Check the NameNodes
       ansible.builtin.include_role:

@@ -9,8 +9,6 @@
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
-  roles:
-    - role: lambdafs.cluster.members
   tasks:
     - name: End the run if a server has failed
       ansible.builtin.import_tasks: tasks/no_vm_lost.yml
