@@ -44,7 +44,7 @@ filters:
 import os
 import sys
 from collections.abc import Mapping
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -145,6 +145,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         if not config.keys() & {"profile", "aws_profile", "access_key"}:
             _reject(profile_problem(os.environ))
         finder.templar = settings
+        finder.client = lru_cache(finder.client)  # each query would create a client, and so parse EC2's API model
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])
         inventory.set_variable("all", "__lambdafs_inventory", {**sought, "path": path})
         settings.available_variables = variables  # the finder has left those of a host there
