@@ -17,6 +17,7 @@ from ansible.plugins.loader import (
     filter_loader,
     lookup_loader,
     module_loader,
+    test_loader,
 )
 
 from .patch import Patch
@@ -29,7 +30,11 @@ _MODULE_LIBRARIES = (
 )
 # Looking up one filter loads all of its collection
 _FILTERS = ("ansible.builtin.bool", "ansible.utils.ipsubnet", "lambdafs.cluster._as_list")
-_LOOKUPS = ("ansible.builtin.env", "ansible.builtin.file", "ansible.builtin.template", "ansible.builtin.vars", "file")
+_LOOKUPS = (
+    *(f"ansible.builtin.{name}" for name in ("config", "env", "file", "template", "varnames", "vars")),
+    "file",
+    "lambdafs.cluster._default_region",
+)
 
 
 def patch() -> Patch:
@@ -39,14 +44,12 @@ def patch() -> Patch:
 
 @cache
 def _load_for(action: str) -> None:
-    _load_filters()
+    _load_for_tasks()
     if action.startswith("kubernetes.core."):
         _import(_KUBERNETES)
     elif action_loader.has_plugin(plugin := _action_plugin(action)):
         with suppress(ImportError):  # the task reports it
             action_loader.get(plugin, class_only=True)
-    elif not action.startswith("ansible.builtin."):
-        _load_for_modules()
     gc.freeze()  # or the garbage collector of each fork inspects, and so copies, all that is loaded
 
 
@@ -57,18 +60,16 @@ def _action_plugin(action: str) -> str:
 
 
 @cache
-def _load_filters() -> None:
+def _load_for_tasks() -> None:
+    """Load what a task needs before it runs its action, and also if it is skipped."""
     for name in _FILTERS:
         with suppress(KeyError):  # the task that needs the collection reports that it is missing
             filter_loader.get(name)
-
-
-@cache
-def _load_for_modules() -> None:
-    _import(_MODULE_LIBRARIES)
+    test_loader.get("ansible.builtin.defined")
     for loader, names in ((connection_loader, ["ssh", "local"]), (become_loader, ["sudo"]), (lookup_loader, _LOOKUPS)):
         for name in names:
             loader.get(name, class_only=True)  # parses its documentation, for its options
+    _import(_MODULE_LIBRARIES)
 
 
 def _import(names: tuple[str, ...]) -> None:
