@@ -212,7 +212,7 @@ def test_the_cache_has_only_this_collections_text(on: Run, project: Path) -> Non
     assert SECRET.encode() not in written
     assert b"found.json" not in written
     compiled = {path.parent.name for path in (project / "collections").rglob("__pycache__")}
-    assert compiled <= {"action", "callback", "filter"}  # plugins, for which Ansible itself writes bytecode
+    assert compiled <= {"action", "callback", "filter", "lookup"}  # plugins, for which Ansible itself writes bytecode
     (versions,) = (on.home / "lambdafs-accelerator").glob("*/*")
     assert versions.name.startswith(f"core-{__version__}-jinja-")
 
