@@ -20,4 +20,6 @@ bugfixes:
     ``status.yml`` omitted OpenWhisk without a message in an AWX job, and on any other control node that had not run
     ``site.yml``. The jobs that need OpenWhisk, such as ``verify`` and ``benchmark``, failed. They now write the missing kubeconfig.
   - >-
+    ``status.yml`` reported a deployment of only λFS or only HopsFS as degraded, because the other database was not formatted.
+  - >-
     ``eks_openwhisk_namenode_jar`` failed with "Permission denied" for a jar below ``/root`` on the control node.

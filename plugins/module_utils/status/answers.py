@@ -16,10 +16,13 @@ def status_schema(
     Args:
         schema: the result of ndb_schema_info.
         namespaces: the results of _hopsfs_namespace_info, in a loop over the databases.
-        settings: the schema's `database`, the number of `deployments`, and the database of each of the `file_systems`.
+        settings: the schema's `database`, the number of `deployments`, the database of each of the `file_systems`,
+            and the `drivers` of each.
     """
     if "version" not in schema:
         return {}
+    # Only a driver formats a database, so that of a file system which the deployment omits stays empty
+    used = {settings["file_systems"][name] for name, hosts in settings["drivers"].items() if hosts}
     return {
         "database": settings["database"],
         "version": schema["version"],
@@ -37,5 +40,6 @@ def status_schema(
             }
             for result in namespaces
             if "formatted" in result
+            and (result["formatted"] or result["unfinished"] or result["item"] in used or not used)
         ],
     }

@@ -55,3 +55,4 @@
       database: "{{ ndb_sql_database }}"
       deployments: "{{ ndb_sql_deployments | int }}"
       file_systems: {λFS: "{{ lambdafs_ndb_database }}", HopsFS: "{{ lambdafs_hopsfs_database }}"}
+      drivers: {λFS: "{{ groups.driver_lambdafs | default([]) }}", HopsFS: "{{ groups.driver_hopsfs | default([]) }}"}

@@ -118,7 +118,8 @@ def test_these_playbooks_render_no_file(playbook):
     tasks = [*tasks_of(ROOT / f"playbooks/{playbook}.yml"), *of_role]
     plans = [task.content.get("lambdafs.cluster._host_plan") for task in tasks]
     rendered = {plan["name"] for plan in plans if plan and plan.get("render") != "false"}
-    assert (any(plans), rendered - {"ndb_common", "driver_vm_software"}) == (True, set()), "those two have no files"
+    assert any(plans), "those two have no files"
+    assert rendered - {"ndb_common", "driver_vm_software"} == set(), "those two have no files"
 
 
 def test_settings_are_converted_but_a_path_is_left_to_the_host():

@@ -467,7 +467,8 @@ def test_spot_gets_a_new_version_once_and_running_vms_are_named() -> None:
 def test_the_version_after_spot_does_not_inherit_its_options() -> None:
     switched = plan(tier(), [spot_template()], [group(1)])
     (entry,) = switched["templates"]
-    assert (entry["source_version"], "instance_market_options" in entry["data"]) == ("", False)
+    assert entry["source_version"] == ""
+    assert "instance_market_options" not in entry["data"]
     assert switched["problems"] == []
 
 

@@ -1,8 +1,9 @@
 """The results of the status role's tasks, as the report needs them."""
 
+import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.answers import status_schema
 
-SETTINGS = {"database": "hops", "deployments": 4, "file_systems": {"λFS": "hops", "HopsFS": "hops"}}
+SETTINGS = {"database": "hops", "deployments": 4, "file_systems": {"λFS": "hops", "HopsFS": "hops"}, "drivers": {}}
 
 
 def test_a_schema_that_was_not_queried_is_empty():
@@ -20,3 +21,19 @@ def test_a_schema_lists_its_problems_and_file_systems():
         "problems": ["c is missing", "b differs"],
         "file_systems": [{"database": "hops", "systems": ["λFS", "HopsFS"], **state}],
     }
+
+
+@pytest.mark.parametrize(
+    ("drivers", "is_formatted", "listed"),
+    [
+        ({"λFS": ["a"], "HopsFS": []}, False, ["one"]),
+        ({"λFS": ["a"], "HopsFS": []}, True, ["one", "two"]),
+        ({"λFS": ["a"], "HopsFS": ["b"]}, False, ["one", "two"]),
+        ({"λFS": [], "HopsFS": []}, False, ["one", "two"]),
+    ],
+)
+def test_the_empty_database_of_an_omitted_file_system_is_not_listed(drivers, is_formatted, listed):
+    schema = {"version": 3, "tables": [], "missing": [], "drift": {}}
+    found = [{"item": name, "formatted": is_formatted, "inodes": 0, "unfinished": False} for name in ("one", "two")]
+    settings = SETTINGS | {"file_systems": {"λFS": "one", "HopsFS": "two"}, "drivers": drivers}
+    assert [one["database"] for one in status_schema(schema, found, settings)["file_systems"]] == listed
