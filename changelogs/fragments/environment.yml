@@ -18,7 +18,8 @@ bugfixes:
     names the versions and the command that updates them.
   - >-
     ``status.yml`` omitted OpenWhisk without a message in an AWX job, and on any other control node that had not run
-    ``site.yml``. The jobs that need OpenWhisk, such as ``verify`` and ``benchmark``, failed. They now write the missing kubeconfig.
+    ``site.yml``. The jobs that need OpenWhisk, such as ``verify`` and ``benchmark``, failed.
+    They now write the missing kubeconfig.
   - >-
     ``status.yml`` reported a deployment of only λFS or only HopsFS as degraded, because the other database was not formatted.
   - >-
