@@ -49,4 +49,4 @@ def column(directory: Path, name: str) -> list[str]:
 
 def without_figures(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let reports have only their tables."""
-    monkeypatch.setattr(report_files, "_figures", lambda _rows: {})
+    monkeypatch.setattr(report_files, "_figures", lambda _workloads, _rows: {})

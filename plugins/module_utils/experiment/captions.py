@@ -304,7 +304,7 @@ def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
     fixed = [row for row in rows if not may_scale_out(row) and row.axis not in (LIMIT, TOTAL_LIMIT)]
     if fixed:
         share = f" in {len(fixed)} of {len(rows)} runs" if len(fixed) < len(rows) else ""
-        yield f"λFS was limited to one NameNode for each deployment{share}."
+        yield f"λFS was limited to one NameNode for each NameNode deployment{share}."
     single = sum(row.scaled_out is False for row in elastic)
     if single and single == len(elastic):
         yield "λFS never scaled out: no deployment had more than one NameNode."

@@ -315,7 +315,7 @@ def _interval_notes(comparisons: Sequence[Comparison], series: Mapping[Series, s
 
 def _limit_legend(points: Sequence[Runs]) -> Iterator[str]:
     if any(map(_at_limit_text, points)):
-        yield "At limit: of the deployments that serve the operation, those with all the NameNodes that they may have."
+        yield "At limit: of the NameNode deployments that serve the operation, those that may not add a NameNode."
     if any(map(saturated_tiers, points)):
         yield (
             f"Saturated: the tiers with a member at {SATURATED_PERCENT}% CPU or more, for a ratio those of the series /"

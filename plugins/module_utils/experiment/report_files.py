@@ -111,7 +111,7 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
     discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
     ratios = ratio_tables(rows, discarded, [*_left_out_notes(manifest), *_missing_notes(manifest)])
     workloads = workload_runs(rows)
-    figures = {**files_of(rows), **distribution_images(rows), **workload_images(workloads, rows)}
+    figures = _figures(workloads, rows)
     previous = stored_manifest(path)
     # Without matplotlib, nothing can replace the existing panels
     panels = previous.get("panels", []) if figure_problem() else [name for name in figures if name.endswith(".pdf")]
@@ -172,6 +172,11 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
         ratios["txt"],
         _invalid_runs(manifest),
     )
+
+
+def _figures(workloads: Sequence[WorkloadRun], rows: Sequence[Row]) -> dict[str, bytes]:
+    """The figures with their captions and panels, by path."""
+    return {**files_of(rows), **distribution_images(rows), **workload_images(workloads, rows)}
 
 
 def _further_tables(workloads: Sequence[WorkloadRun], rows: Sequence[Row]) -> dict[str, bytes]:

@@ -4,10 +4,12 @@
   lambdafs.cluster.eks_cluster_info:
     region: "{{ lambdafs_region }}"
     names: ["{{ lambdafs_eks_cluster_name }}"]
-  register: __aws_eks_state
+  register: __aws_eks_existing
 
 - name: Write the kubeconfig if the deployment owns the cluster
   ansible.builtin.import_tasks: kubeconfig.yml
+  vars:
+    __aws_eks_live: "{{ __aws_eks_existing.clusters | first | default({}) }}"
   when:
     - __aws_eks_live.status | default('') in ['ACTIVE', 'UPDATING']
     - __aws_eks_live.tags | combine(__aws_eks_owner) == __aws_eks_live.tags

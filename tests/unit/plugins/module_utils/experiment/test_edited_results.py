@@ -27,7 +27,7 @@ CAPTION, PANEL = "figure-caption.txt", "panels/throughput.pdf"
 def quick_figures(monkeypatch):
     """A caption and a panel that change with the results."""
     monkeypatch.setattr(
-        report_files, "_figures", lambda rows: dict.fromkeys((CAPTION, PANEL), b"%d runs\n" % len(rows))
+        report_files, "_figures", lambda _workloads, rows: dict.fromkeys((CAPTION, PANEL), b"%d runs\n" % len(rows))
     )
 
 
@@ -72,7 +72,7 @@ def test_an_edited_caption_stays_until_the_results_change_it(directory):
 
 def test_an_edited_panel_without_data_is_kept(directory, monkeypatch):
     edited = edit(directory / PANEL)
-    monkeypatch.setattr(report_files, "_figures", lambda _rows: {})
+    monkeypatch.setattr(report_files, "_figures", lambda _workloads, _rows: {})
     draw(directory)
     assert (directory / "earlier/1" / PANEL).read_bytes() == edited
     assert not (directory / PANEL).exists()
@@ -95,7 +95,7 @@ def test_a_users_panel_beside_a_report_of_an_early_release_is_not_replaced(direc
 def test_an_edit_after_a_drawing_without_matplotlib_is_kept(directory, monkeypatch):
     remove_from_manifest(directory, "checksums")
     with monkeypatch.context() as without:
-        without.setattr(report_files, "_figures", lambda _rows: {})
+        without.setattr(report_files, "_figures", lambda _workloads, _rows: {})
         without.setattr(report_files, "figure_problem", lambda: "no matplotlib")
         draw(directory)
     edited = edit(directory / PANEL)
