@@ -65,6 +65,7 @@
       until: __backup_invoker_pods.resources | default([none]) | length == 0
       when: not ansible_check_mode
 
+    # The module lists the pods and then deletes each. It fails if one that was terminating has gone in between
     - name: Delete the action pods that the invokers left behind
       kubernetes.core.k8s:
         kubeconfig: "{{ __lambdafs_kubeconfig }}"
@@ -73,6 +74,10 @@
         kind: Pod
         label_selectors: "{{ lambdafs_openwhisk_release | lambdafs.cluster._action_pod_selector | split(',') }}"
       no_log: true
+      register: __backup_deleted_pods
+      retries: 60
+      delay: 2
+      until: __backup_deleted_pods is succeeded
 
 # The module only queries here: in check mode it removes nothing, and fails while a NameNode is registered
 - name: Wait until ZooKeeper lists no live NameNode
