@@ -1,4 +1,4 @@
-"""A Kubernetes API on loopback that authenticates bearer tokens and serves GET requests."""
+"""A Kubernetes API on loopback that authenticates bearer tokens and serves GET and DELETE requests."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ class Api:
     objects: dict[str, Any] = field(default_factory=dict)
     requests: list[str] = field(default_factory=list)
 
-    def respond(self, path: str, authorization: str) -> tuple[HTTPStatus, Any]:
+    def respond(self, method: str, path: str, authorization: str) -> tuple[HTTPStatus, Any]:
         self.requests.append(path)
         is_known = authorization.removeprefix("Bearer ") in self.tokens
         if is_known and path in self.objects:
-            return HTTPStatus.OK, self.objects[path]
+            return HTTPStatus.OK, self.objects.pop(path) if method == "DELETE" else self.objects[path]
         status = HTTPStatus.NOT_FOUND if is_known else HTTPStatus.UNAUTHORIZED
         return status, {"apiVersion": "v1", "kind": "Status", "status": "Failure", "code": status}
 
@@ -45,13 +45,16 @@ def kubernetes_api(directory: Path) -> Iterator[Api]:
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            status, body = api.respond(self.path.partition("?")[0], self.headers.get("Authorization", ""))
+            status, body = api.respond(self.command, self.path.partition("?")[0], self.headers.get("Authorization", ""))
             content = body if isinstance(body, bytes) else json.dumps(body).encode()
             self.send_response(status)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(content)))
             self.end_headers()
             self.wfile.write(content)
+
+        def do_DELETE(self) -> None:
+            self.do_GET()
 
     files = pki.Files(directory)
     pki.make(files, [], ["127.0.0.1"])

@@ -67,8 +67,8 @@ def test_a_container_that_crashes_again_during_the_report_is_quoted(api: Api, mo
     """The kubelet removes the run before the last one, and only then updates the pod's status."""
     respond = api.respond
 
-    def crash_again(path, authorization):
-        status, body = respond(path, authorization)
+    def crash_again(method, path, authorization):
+        status, body = respond(method, path, authorization)
         if path.endswith("/log") and api.requests.count(path) == 1:
             api.objects[f"{CORE}/pods"] = {"items": [crashed("invoker-0", 4)]}
             return status, b"unable to retrieve container logs for containerd://ad442e8d"
