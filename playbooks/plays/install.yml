@@ -60,7 +60,9 @@
   tasks:
     - name: Skip VMs that are fully installed
       ansible.builtin.meta: end_host
-      when: not (__complete | length == 0 or __complete is not all) | lambdafs.cluster._or_forced
+      when: not __is_pending
+      vars:
+        __is_pending: "{{ (__complete | length == 0 or __complete is not all) | lambdafs.cluster._or_forced }}"
       tags: [zookeeper, ndb, driver, install]
     - name: Install ZooKeeper
       ansible.builtin.include_role:
