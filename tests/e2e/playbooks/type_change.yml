@@ -27,3 +27,4 @@
           down: []
           leaving: []
           create: []
+          apply: []
