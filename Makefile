@@ -16,6 +16,7 @@ SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
 WORKERS := auto
 WITHOUT := system or slow
+GOAL := test
 SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT))
 
 heading = @printf '\n== %s\n' '$(1)'
@@ -49,12 +50,12 @@ lab-down: venv ## stop the lab and remove what it created
 test: lint-fast ## the fast linters, the type checker and the fast unit tests; needs no root
 	$(call heading,unit tests)
 	pytest tests/unit -m 'not ($(WITHOUT))' --numprocesses $(WORKERS) --durations 10
-	@echo 'Not run: the unit tests marked $(WITHOUT), ansible-lint and the lab. .ci/run adds them.'
+	@echo 'Not run: the unit tests marked $(WITHOUT), ansible-lint and the lab. make test-all adds them.'
 
 .PHONY: test-as-user
-test-as-user: venv ## as root: run `make test` and the slow unit tests as another user, with only the programs that the README installs
-	$(call heading,make test as another user)
-	@tools/as_new_user.sh make test WITHOUT=system WORKERS=$(WORKERS)
+test-as-user: venv ## as root: run `make test`, or the target in GOAL, as another user, with only the programs that the README installs
+	$(call heading,make $(GOAL) as another user)
+	@tools/as_new_user.sh make $(GOAL) WORKERS=$(WORKERS)
 
 .PHONY: test-all
 test-all: test-setup ## the shards of a release that have not passed on these files; SHARDS='NAME ...' selects some
@@ -104,6 +105,11 @@ lint-ansible: build
 unit: venv system-test ## unit tests, with the checks of the repository itself
 	$(call heading,unit tests)
 	pytest tests/unit --numprocesses $(WORKERS) --durations 10
+
+.PHONY: unit-slow
+unit-slow: venv ## the unit tests that start Ansible or render figures, and need no root
+	$(call heading,slow unit tests)
+	pytest tests/unit -m 'slow and not system' --numprocesses $(WORKERS) --durations 10
 
 .PHONY: unit-system
 unit-system: venv system-test ## the unit tests that need root or system packages

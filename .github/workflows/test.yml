@@ -32,14 +32,15 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version-file: .python-version
-      # Pushes and pull requests run the shards of .ci/run, and sanity. Other runs have all shards, and the newest Ansible
+      # Pushes and pull requests run the shards of .ci/run and two more. Other runs have all shards, and the newest Ansible
       - name: List the shards
         id: list
         env:
           QUICK: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) }}
         run: |
           matrix=$(jq --null-input --compact-output --argjson quick "$QUICK" \
-            --argjson test "$(python3 -m tools.shards list ci sanity)" --argjson all "$(python3 -m tools.shards list)" \
+            --argjson test "$(python3 -m tools.shards list ci slow-units sanity)" \
+            --argjson all "$(python3 -m tools.shards list)" \
             'def runs(ansible): map({shard: ., ansible: ansible});
              {include: (if $quick then $test | runs("locked") else ($all | runs("locked")) + ($test | runs("newest")) end)}')
           echo "matrix=$matrix" >>"$GITHUB_OUTPUT"
