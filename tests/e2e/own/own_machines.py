@@ -46,7 +46,7 @@ _GROUPS = {
 INVENTORY = "inventory/own"
 SQL_PORT = 3307
 """MariaDB has the default."""
-_FORCED_BY_ONE_MACHINE = ("zookeeper_", "ndb_sql_", "ndb_mgmd_", "benchmark_", "experiment_")
+_FORCED_BY_ONE_MACHINE = ("zookeeper_", "ndb_sql_", "ndb_mgmd_", "experiment_")
 
 
 @dataclass(frozen=True)
@@ -172,6 +172,7 @@ def lab_settings(machines: own_machines.Machines) -> dict[str, object]:
     archive = ndb_archive.ensure(lambda *_line, **_detail: None)
     return {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
         "ansible_port": own_machines.SSH_PORT,
+        "benchmark_caveat": "emulated lab",
         "lambdafs_subnet": machines.lab.subnet,
         "ndb_mgmd_time_between_global_checkpoints": 200,  # NDB starts and stops sooner
         "ndb_common_archive": str(archive),
