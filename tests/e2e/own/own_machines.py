@@ -142,8 +142,8 @@ def researcher(root: Path, systems: Sequence[str]) -> Iterator[Researcher]:
             | {
                 "PATH": os.pathsep.join(path),
                 # With credentials, even a request whose failure is ignored would connect
-                "AWS_ACCESS_KEY_ID": "none",
-                "AWS_SECRET_ACCESS_KEY": "none",
+                "AWS_ACCESS_KEY_ID": "unused-key",
+                "AWS_SECRET_ACCESS_KEY": "unused-secret",
                 "AWS_ENDPOINT_URL": f"http://127.0.0.1:{aws.getsockname()[1]}",
             }
         )
