@@ -262,8 +262,10 @@ def hanging(site, host):
         ssh(site, host, "sed -i 1d .bashrc && : <>hang && rm hang")
 
 
-def test_the_bundle_of_a_broken_deployment_is_bounded_and_lists_what_it_lacks(site):
-    limits = extra_vars("support_bundle_max_mb=1", "support_bundle_timeout=60", "lambdafs_kubeconfig=/no-such-path")
+def test_the_bundle_of_a_broken_deployment_is_bounded_and_lists_what_it_lacks(site, tmp_path):
+    damaged = tmp_path / "kubeconfig"  # a missing one would be recreated
+    damaged.write_text("clusters: [\n", encoding="utf-8")
+    limits = extra_vars("support_bundle_max_mb=1", "support_bundle_timeout=60", f"lambdafs_kubeconfig={damaged}")
     with unreachable(site, ENSEMBLE[0]), hanging(site, ENSEMBLE[2]):
         files, missing, _output = bundle(site, *limits)
     assert missing == {f"vms/{ENSEMBLE[0]}", f"vms/{ENSEMBLE[2]}", "kubernetes"}, files["summary.json"]
