@@ -173,6 +173,7 @@ def test_an_experiment_in_awx_keeps_earlier_results_and_leaves_no_stale_cache(si
     without_format = json.dumps(first_release["small/experiment.json"] | {"name": "cached"})
     experiments.results(site, "cached").mkdir(parents=True)
     (experiments.results(site, "cached") / "experiment.json").write_text(without_format, encoding="utf-8")
+    on_driver(site, "hdfs dfs -mkdir /benchmark", HOPSFS_DRIVER)  # an experiment removes the parents that it creates
     result = site.play(experiments.EXPERIMENT, *wanted, "-e", "awx_job_id=1").succeeded()
     assert (experiments.results(site, "cached-earlier") / "experiment.json").read_text("utf-8") == without_format
     (row,) = experiments.table(site, "cached")
