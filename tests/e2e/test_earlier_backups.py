@@ -8,7 +8,7 @@ import pytest
 
 from tests.e2e.harness import releases
 from tests.e2e.harness.advice import advice
-from tests.e2e.harness.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, Site
 from tests.e2e.services.backups import BACKUP, CONFIRMED, RESTORE, SMALLEST, in_s3, insert, rows
 from tests.e2e.services.database import HOPSFS_DATABASE, SHARED_DATABASE, sql
 
@@ -30,8 +30,10 @@ def site(deployed) -> Site:
 def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
     released = releases.checked_out(site, commit, tmp_path / "released")
     directory = ("-e", f"backup_location={tmp_path}/backups")
-    released.play(BACKUP, *directory).succeeded()
-    in_s3(released, commit, BACKUP).succeeded()
+    # Unlike the older ones, the last release rejects a deployment that a newer one has configured
+    confirmed = ("-e", f"confirm_downgrade={CLUSTER}") if commit == releases.LAST else ()
+    released.play(BACKUP, *directory, *confirmed).succeeded()
+    in_s3(released, commit, BACKUP, *confirmed).succeeded()
     site.play(BACKUP, "--tags", "verify", *directory).succeeded()
     in_s3(site, commit, BACKUP, "--tags", "verify").succeeded()
     insert(site, "second", 7)
