@@ -76,6 +76,11 @@ def assert_swept(site: Site) -> None:
     assert {row["system"] for row in rows if JVM_OPTION in row["settings"]} == {"lambdafs"}
 
 
+def install_matplotlib(project: Project) -> None:
+    """requirements.in lacks it, and draw.py fails without it."""
+    run(project.directory, str(project.operator.venv / "bin/pip"), "install", "--no-compile", "matplotlib")
+
+
 def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
     experiment = "ansible-playbook playbooks/experiment.yml -e experiment_file=knob.yml"
     write_jar(project.directory / "jars/slow.jar", 5)
@@ -88,7 +93,7 @@ def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
     assert_swept(site)
     shutil.copytree(results(site, "knob"), copy)
     project.shell(f"cp -r {shlex.quote(str(results(site, 'knob').resolve()))} copy").succeeded()
-    run(project.directory, str(project.operator.venv / "bin/pip"), "install", "--no-compile", "matplotlib")
+    install_matplotlib(project)
     project.shell("python scripts/draw.py copy --output paper").succeeded()
     figure = (project.directory / "paper/figure.svg").read_text(encoding="utf-8")
     assert all(name in figure for name in ("λFS", "HopsFS", "serverless.my.knob"))
@@ -128,6 +133,7 @@ def test_a_colleague_repeats_the_experiment_in_an_empty_account(
         ).succeeded()
         assert [line for line in repeated.warnings_without_setting if "original" in line] == []
         assert conditions(colleague.home / "repeat/knob") == conditions(published)
+        install_matplotlib(project)
         assert project.shell(draw).succeeded().output.count("slow") > 1
 
 
