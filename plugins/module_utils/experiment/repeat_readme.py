@@ -68,7 +68,7 @@ class Readme:
             self._effort(),
             *self._prerequisites(),
             "Copy the directory that contains this one to `copy` in the collection's checkout, and run these commands"
-            " there. The last one prints the repeat's ratios beside the original's.",
+            " there. The last one needs matplotlib, and prints the repeat's ratios beside the original's.",
             "\n".join(["```console", *self._commands(), "```"]),
             f"The experiment rejects builds other than those in `{RECORD}`, and reports other versions. To measure"
             f" another build on purpose, remove the key `{ORIGINAL}` from `{REPEATED_FILE}`.",
