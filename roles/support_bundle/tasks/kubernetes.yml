@@ -2,6 +2,12 @@
 - name: Collect from the deployment's Kubernetes cluster
   connection: local
   block:
+    - name: Recreate a missing kubeconfig
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.aws_eks
+        tasks_from: recreate_kubeconfig.yml
+      when: __lambdafs_on_aws and __lambdafs_kubeconfig is not file
+
     - name: Identify the Kubernetes cluster
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
