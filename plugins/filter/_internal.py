@@ -125,7 +125,7 @@ from ..module_utils.settings.paths import local_path, local_source
 from ..module_utils.settings.text import as_dict, as_list
 from ..module_utils.software.archive_names import archive_name
 from ..module_utils.software.builds import build_report, client_problems
-from ..module_utils.state.databases import default_databases
+from ..module_utils.state.databases import database_tags, default_databases
 from ..module_utils.state.records import recorded_tags
 from ..module_utils.state.renewal_plan import renewal_plan
 from ..module_utils.state.sync import shared_state
@@ -193,6 +193,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     cost_lines,
     creator_annotation,
     data_node_hosts,
+    database_tags,
     datanode_tier_plan,
     deadline_estimate_line,
     deadline_policies,

@@ -19,10 +19,6 @@ options:
     description: The result of M(lambdafs.cluster._validate_scope) for the playbook.
     type: dict
     required: true
-  databases:
-    description: The database of each file system, for the tags of a security group that has to be created.
-    type: dict
-    required: true
   confirm_downgrade:
     description: The name of the deployment, to accept the record of a newer release.
     type: str
@@ -41,7 +37,8 @@ EXAMPLES = "\n# Internal\n"
 
 # The result:
 #   resources: The `security_groups` of the deployment, as `aws_deployment_info` lists them.
-#   pending_tags (if the group does not exist): The tags to create the security group with.
+#   pending_tags (if the group does not exist): The record to create the security group with.
+#   default_databases (on AWS): The databases that take the place of the roles' defaults.
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 
@@ -54,7 +51,6 @@ ARGUMENT_SPEC = {
     **RECORDS_SPEC,
     "release": {"type": "str", "required": True},
     "scope": {"type": "dict", "required": True},
-    "databases": {"type": "dict", "required": True},
     "confirm_downgrade": {"type": "str", "default": ""},
 }
 

@@ -48,7 +48,7 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 66, 366, 75
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 66, 367, 75
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
 SETTINGS = "group_vars/all/settings.yml"
 

@@ -1,4 +1,4 @@
-"""Runs that address a deployment that does not exist, or one of a newer release. Uses the lab's API without VMs."""
+"""Runs that address a deployment that does not exist or is of a newer release, or have no inventory. Uses no VMs."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 
 import pytest
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state import databases
 
 from tests.e2e.aws.api_only import CLUSTER, settled_resources
 from tests.e2e.aws.api_operator import client, policies, run, running
@@ -37,6 +38,16 @@ def test_a_run_with_another_name_names_the_deployment_and_creates_nothing(run, p
     assert account.everything() == before
     run(typo, *re.findall(r"-e (lambdafs_\w+=\w+)", stopped.errors), playbook="playbooks/stop.yml").succeeded()
     assert running(account) == {}
+
+
+def test_a_run_without_an_inventory_gives_hopsfs_its_own_database_and_keeps_it(run, policies, account, tmp_path):
+    empty = tmp_path / "empty.yml"
+    empty.write_text("all: {}\n", encoding="utf-8")
+    without_inventory = NETWORK | {"options": (*NETWORK["options"], "-i", str(empty))}
+    run(*SMALL, **without_inventory).succeeded()
+    run(*SMALL, **without_inventory).unchanged()
+    (tag,) = account.ec2.describe_tags(Filters=[{"Name": "key", "Values": [databases.TAG]}])["Tags"]
+    assert tag["Value"] == "lambdafs=vanilla_hopsfs hopsfs=hopsfs_metadata"
 
 
 def test_an_older_release_changes_nothing_unless_confirmed(run, policies, account):

@@ -11,7 +11,7 @@ from typing import Any
 from ..aws.deployment.kinds import Owner
 from ..aws.deployment.listing import list_resources
 from ..common.aws_resources import select_security_group
-from .databases import database_tags
+from .databases import default_databases
 from .records import Records, in_file, in_group
 
 TAG = "Release:lambdafs.cluster"
@@ -39,11 +39,12 @@ def check_release(task: Any) -> dict[str, Any]:
     group = next(
         (one for one in groups if TAG in one["tags"]), select_security_group(groups, store["group_name"], name)
     )
+    databases = default_databases(group["tags"] if group else {}, is_new=not group)
+    found = {"resources": resources, "default_databases": databases}
     if not group:
-        pending = {TAG: params["release"], **database_tags(params["databases"])}
-        return {"changed": False, "resources": resources, "pending_tags": pending}
+        return {"changed": False, "pending_tags": {TAG: params["release"]}} | found
     result = _check(task, in_group(ec2, group))
-    return result if result.get("failed") else result | {"resources": resources}
+    return result if result.get("failed") else result | found
 
 
 def _check(task: Any, records: Records) -> dict[str, Any]:

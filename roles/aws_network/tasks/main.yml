@@ -109,7 +109,10 @@
         rules_egress:
           - proto: all
             cidr_ip: 0.0.0.0/0
-        tags: "{{ __aws_network_group_plan.tags | combine(_state_release.pending_tags | default({})) }}"
+        tags: >-
+          {{ __aws_network_group_plan.tags
+             | combine([_state_release.pending_tags, __lambdafs_run_databases | lambdafs.cluster._database_tags]
+                       if _state_release.pending_tags is defined else []) }}
         purge_tags: false
       register: __aws_network_group
       when: _aws_network_steps.security_group

@@ -18,7 +18,7 @@ __lambdafs_records:
   group_name: "{{ lambdafs_security_group_name }}"
   cluster_name: "{{ lambdafs_cluster_name }}"
   project: "{{ lambdafs_project }}"
-# The database of each file system in this run. The inventory, or the role own_hosts, sets __lambdafs_databases to their defaults
+# The database of each file system in this run. The inventory, own_hosts or state sets __lambdafs_databases to their defaults
 __lambdafs_run_databases: >-
   {{ {'lambdafs': lambdafs_ndb_database, 'hopsfs': lambdafs_hopsfs_database}
      | combine(hostvars.localhost.driver_vm_databases | default({})) }}

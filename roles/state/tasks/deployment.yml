@@ -6,13 +6,18 @@
     store: "{{ __lambdafs_records }}"
     release: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
     scope: "{{ __lambdafs_scope }}"
-    databases: "{{ __lambdafs_run_databases }}"
     confirm_downgrade: "{{ confirm_downgrade | default('') | lambdafs.cluster._or_empty }}"
   register: _state_release
   when:
     - __lambdafs_scope is defined
     - __lambdafs_scope.playbook not in ['status', 'stop', 'support_bundle', 'teardown']
     - __lambdafs_on_aws or not _own_hosts_plan.problems # the run is about to be rejected
+
+# Such a run can only provision. The hosts of another inventory would not get this fact
+- name: Read the default databases in a run without an inventory
+  ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
+    __lambdafs_databases: "{{ _state_release.default_databases }}"
+  when: __lambdafs_databases is not defined and _state_release.default_databases is defined and groups['all'] | length == 0
 
 # Once its hosts are recorded, a deployment without this record would pass for one of an earlier release
 - name: Record the databases of a new deployment on your own machines

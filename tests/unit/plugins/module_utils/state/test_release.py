@@ -18,7 +18,6 @@ def check(tags, playbook="site", run_tags=("all",), check_mode=False, group_name
         "store": {"cluster_name": "c", "project": "p", "group_name": group_name},
         "release": "0.10.0",
         "scope": {"playbook": playbook, "tags": run_tags, "is_complete": "all" in run_tags},
-        "databases": {"lambdafs": "a", "hopsfs": "b"},
         "confirm_downgrade": "",
     }
     listed = [{"Key": key, "Value": value} for key, value in {"Cluster": "c", "Project": "p", **(tags or {})}.items()]
@@ -55,7 +54,20 @@ def test_a_rerun_writes_nothing():
 
 def test_a_new_group_is_created_with_the_record():
     result, written = check(None)
-    assert (result["pending_tags"], written) == ({TAG: "0.10.0", DATABASES_TAG: "lambdafs=a hopsfs=b"}, [])
+    assert (result["pending_tags"], written) == ({TAG: "0.10.0"}, [])
+
+
+@pytest.mark.parametrize(
+    ("tags", "expected"),
+    [
+        (None, {"hopsfs": "hopsfs_metadata"}),
+        ({TAG: "0.10.0"}, {}),
+        ({TAG: "0.10.0", DATABASES_TAG: "lambdafs=a hopsfs=b"}, {"lambdafs": "a", "hopsfs": "b"}),
+    ],
+    ids=["new", "of an earlier release", "recorded"],
+)
+def test_the_default_databases_are_those_of_the_deployment(tags, expected):
+    assert check(tags)[0]["default_databases"] == expected
 
 
 @pytest.mark.parametrize("confirmation", ["", "true", "another"])
