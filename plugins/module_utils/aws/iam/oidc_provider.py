@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
@@ -123,26 +124,21 @@ def changes(found: Item, params: Params) -> list[Call]:
 
 def ensure_provider(client: Any, params: Params, check_mode: bool) -> Result:
     """Create, update or delete a provider, or in check mode report what would change."""
-    found = find_provider(client, params["url"])
-    before = settings_of(found)
+    describe = partial(find_provider, client, params["url"])
+    found = describe()
     if params["state"] == "absent":
         if found and not check_mode:
             delete(client, "delete_open_id_connect_provider", OpenIDConnectProviderArn=found["arn"])
-        return Result(found is not None, None, before, {})
-    after = wanted_settings(params, before)
+        return Result(found is not None, None, settings_of(found), {})
+    if found is None and not check_mode:
+        if created := create(client, "create_open_id_connect_provider", creation(params), describe):
+            provider = created_provider(created["OpenIDConnectProviderArn"], params)
+            return Result(True, provider, {}, wanted_settings(params, {}))
+        found = describe()  # it exists, but IAM did not list it yet
+    before = settings_of(found)
     calls = changes(found, params) if found else []
-    if not check_mode:
-        if found is None:
-            created = create(
-                client,
-                "create_open_id_connect_provider",
-                creation(params),
-                lambda: find_provider(client, params["url"]),
-            )
-            arn = created["OpenIDConnectProviderArn"] if created else ""
-            found = created_provider(arn, params) if arn else find_provider(client, params["url"])
+    if calls and not check_mode:
         for one in calls:
             call(client, one.operation, **one.arguments)
-        if calls:
-            found = find_provider(client, params["url"])
-    return Result(bool(calls) or not before, found, before, after)
+        found = describe()
+    return Result(bool(calls) or not before, found, before, wanted_settings(params, before))

@@ -60,11 +60,22 @@ def test_a_missing_provider_is_created_and_iam_finds_the_certificate() -> None:
     assert (found["arn"], found["url"], found["tags"]) == (ARN, ISSUER, TAGS)
 
 
-def test_a_provider_is_found_in_the_listing_after_a_lost_response() -> None:
+def listed_late() -> list[Exchange]:
     taken: Exchange = ("create_open_id_connect_provider", None, "EntityAlreadyExists: Provider already exists.")
-    with recorded("iam", listed(), taken, listed(), listed(ARN), described(), listed(ARN), described()) as client:
+    return [listed(), taken, listed(), listed(ARN), described(), listed(ARN), described()]
+
+
+def test_a_matching_provider_that_iam_lists_late_is_unchanged() -> None:
+    with recorded("iam", *listed_late()) as client:
         result = ensure_provider(client, PARAMS, check_mode=False)
     assert result.as_dict("provider")["provider"]["arn"] == ARN
+    assert not result.changed
+
+
+def test_a_different_provider_that_iam_lists_late_is_updated() -> None:
+    added: Exchange = ("add_client_id_to_open_id_connect_provider", {**NAMED, "ClientID": "a"}, {})
+    with recorded("iam", *listed_late(), added, listed(ARN), described()) as client:
+        assert ensure_provider(client, PARAMS | {"client_ids": ["sts.amazonaws.com", "a"]}, check_mode=False).changed
 
 
 def test_everything_that_differs_is_changed() -> None:
