@@ -28,6 +28,8 @@
     daemon_reload: true
     enabled: true
     state: "{{ omit if __ndb_datanode_is_new else 'started' }}"
+  register: __ndb_datanode_job
+  failed_when: __ndb_datanode_is_unit_refused
   when:
     - inventory_hostname in _ndb_datanode_steps.start
     - not ansible_check_mode or _ndb_datanode_plan.service.loaded

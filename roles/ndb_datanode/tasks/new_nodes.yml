@@ -11,6 +11,8 @@
       ansible.builtin.systemd_service:
         name: ndb-datanode.service
         state: started
+      register: __ndb_datanode_job
+      failed_when: __ndb_datanode_is_unit_refused
       when:
         - __ndb_datanode_is_new
         - not ansible_check_mode or _ndb_datanode_plan.service.loaded

@@ -4,6 +4,8 @@
   ansible.builtin.systemd_service:
     name: ndb-datanode.service
     state: restarted
+  register: __ndb_datanode_job
+  failed_when: __ndb_datanode_is_unit_refused
   when: _ndb_datanode_plan.id in __ndb_datanode_round
 
 - name: Watch the restarted data nodes

@@ -18,3 +18,7 @@ __ndb_datanode_is_new: "{{ _ndb_datanode_plan.id in __ndb_datanode_tier.new_ids 
 # The variables of the hosts whose node has not started in tasks/watch.yml
 __ndb_datanode_unstarted: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ndb_datanode_start.msg', 'defined') }}
+
+# systemctl also fails if the process exits while the unit starts its watch. The wait that follows explains that, or rolls back
+__ndb_datanode_is_unit_refused: >-
+  {{ __ndb_datanode_job is failed and 'Job for ndb-datanode.service failed because' not in __ndb_datanode_job.msg }}
