@@ -36,6 +36,7 @@ MAY_BE_OVERWRITTEN = {
     "_file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
     "__file_system_namespace": "read only by the tasks that follow the same import",
     "__file_system_written": "read only by the tasks that follow the same import",
+    "__ndb_datanode_job": "read only by the task that registers it",
     "__scope_checked": "read only by the next task, which is skipped with it",
     "__state_identity": "read only by the tasks that follow the same import",
     "_state_release": "no playbook skips it before the first checkpoint, or before it creates a security group",
