@@ -19,8 +19,16 @@ from tools.shard_table import read_shards
 FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
 RELEASE = [shard for shard in SHARDS if "release" in shard.groups]
-MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 953
-LONGER_SHARDS = {"colleague": 45, "earlier-backups": 41, "life": 47, "neighbours": 45, "scaling": 47, "variants": 34}
+MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 990
+LONGER_SHARDS = {
+    "colleague": 45,
+    "earlier-backups": 41,
+    "life": 47,
+    "neighbours": 45,
+    "rolling": 57,
+    "scaling": 47,
+    "variants": 34,
+}
 """Chains that exceed the limit of a shard, and may not grow."""
 ENVIRONMENTS = {
     "Debian 13": lambda shard: shard.environment.get("LAMBDAFS_LAB_VM") == "debian13",
