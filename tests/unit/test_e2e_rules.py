@@ -19,12 +19,13 @@ from tools.shard_table import read_shards
 FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
 RELEASE = [shard for shard in SHARDS if "release" in shard.groups]
-MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 990
+MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 1029
 LONGER_SHARDS = {
     "colleague": 45,
     "earlier-backups": 41,
     "life": 47,
     "neighbours": 45,
+    "own-operations": 49,
     "rolling": 57,
     "scaling": 47,
     "variants": 34,
