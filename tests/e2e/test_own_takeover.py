@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 
 from tests.e2e.harness import releases
+from tests.e2e.harness.journals import failing
 from tests.e2e.own.long_lived import SYSTEMS, own_machines
 from tests.e2e.own.own_machines import HOSTS, INVENTORY, hdfs, researcher, root_entries
 from tests.e2e.own.sockets import CLUSTER_PORTS, WEB_PORTS, check_bound_narrowly
@@ -60,7 +61,10 @@ def test_a_takeover_of_the_last_release_keeps_both_file_systems(own_machines, tm
     released(user, releases.LAST, tmp_path / "released").play("site.yml").succeeded()
     for driver in DRIVERS:
         hdfs(user, driver, f"-mkdir /of_{driver}")
-    take_over(user, Stranger.start(user))
+    stranger = Stranger.start(user)
+    # The shell of 0.10.0's unit ends before its children. In a container, systemd may miss their end, and time out
+    with failing("lambdafs-firewall"):
+        take_over(user, stranger)
     for driver in DRIVERS:
         hdfs(user, driver, f"-mkdir /of_{driver}/new")
         assert {path for path in root_entries(user, driver) if path.startswith("/of_")} == {f"/of_{driver}"}
