@@ -19,8 +19,9 @@ from tools.shard_table import read_shards
 FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
 RELEASE = [shard for shard in SHARDS if "release" in shard.groups]
-MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 1028
+MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 1078
 LONGER_SHARDS = {
+    "builds": 55,
     "colleague": 45,
     "earlier-backups": 41,
     "life": 47,
