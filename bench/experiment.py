@@ -14,6 +14,7 @@ import sys
 import tempfile
 import time
 from bisect import bisect
+from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
@@ -24,9 +25,9 @@ import psutil
 from rich.console import Console
 from rich.table import Table
 
+from tests.e2e.harness.releases import LAST, release_environment
 from tests.repository import ROOT
 
-_RELEASE = "c6f01049"
 _SMALL = """\
 systems: [lambdafs, hopsfs]
 clients: 0
@@ -78,12 +79,12 @@ def _cpu_of_children() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def _run(checkout: Path, text: str, directory: Path) -> Timeline:
+def _run(checkout: Path, inherited: Mapping[str, str], text: str, directory: Path) -> Timeline:
     """Run an experiment. Its CPU time includes the processes that Ansible starts, and nothing on the VMs."""
     directory.mkdir()
     (file := directory / "bench.yml").write_text(text, encoding="utf-8")
     given = {"experiment_file": str(file), "experiment_dir": str(directory)}
-    environment = os.environ | {
+    environment = dict(inherited) | {
         "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
         "ANSIBLE_INVENTORY": str(checkout / "inventory/lab"),
         "ANSIBLE_STDOUT_CALLBACK": "default",  # prints every task
@@ -104,23 +105,24 @@ def _run(checkout: Path, text: str, directory: Path) -> Timeline:
     return Timeline(Cost(time.time() - began, _cpu_of_children() - used, len(starts)), directory / "bench", starts)
 
 
-def _measure(checkout: Path, directory: Path) -> dict[str, Cost]:
+def _measure(checkout: Path, environment: Mapping[str, str], directory: Path) -> dict[str, Cost]:
     """The first experiment also fills the caches of Python and of the accelerator."""
     directory.mkdir()
-    further = _run(checkout, _FURTHER, directory / "further").further_runs()
-    return {"sweep of three runs": _run(checkout, _SWEEP, directory / "sweep").total, **further}
+    further = _run(checkout, environment, _FURTHER, directory / "further").further_runs()
+    return {"sweep of three runs": _run(checkout, environment, _SWEEP, directory / "sweep").total, **further}
 
 
 def main() -> None:
     """Print the table."""
     if "LAMBDAFS_LAB_STATE" not in os.environ:
         sys.exit("bench: found no lab's environment, expected a deployment in one: run bench/run.sh --experiment")
-    commit = os.environ.get("BASE") or _RELEASE
+    commit = os.environ.get("BASE") or LAST
     with tempfile.TemporaryDirectory() as temporary:
         (base := Path(temporary, "checkout")).mkdir()
         archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
         subprocess.run(["tar", "--extract"], cwd=base, input=archive, check=True)
-        old, new = _measure(base, Path(temporary, "base")), _measure(ROOT, Path(temporary, "now"))
+        old = _measure(base, release_environment(base, os.environ), Path(temporary, "base"))
+        new = _measure(ROOT, os.environ, Path(temporary, "now"))
     columns = ("", "checkout", "seconds", "CPU seconds", "tasks", f"CPU / {commit}")
     table = Table(*columns, title="An experiment on the control node", title_justify="left")
     for name, reference in old.items():

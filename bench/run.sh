@@ -67,6 +67,11 @@ deploy() { # name and the checkout; not timed
   logged "$1" bash -c "cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $settings site.yml"
 }
 
+libraries_of() { # a release's checkout; installs the libraries that its preflight accepts, and prints their directory
+  python -c 'import pathlib, sys; from tests.e2e.harness.releases import release_environment
+print(release_environment(pathlib.Path(sys.argv[1]), {})["PYTHONPATH"])' "$1"
+}
+
 start() {
   python -m lab ndb-archive >/dev/null
   python -m lab up
@@ -91,10 +96,13 @@ fi
   if [ -n "$BASE" ]; then
     git archive "$BASE" | tar -x -C "$base"
     export ANSIBLE_INVENTORY=$base/inventory/lab LAMBDAFS_LAB_CHARTS=$base/lab/charts # the same settings for both
+    PYTHONPATH=$(libraries_of "$base")
+    export PYTHONPATH
     deploy base-first "$base"
     deploy base-warm-up "$base"
     repeat_all base-on "$base"
     LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
+    unset PYTHONPATH
     # These two belong to the collection, and call its internal plugins
     ln -sf "$PWD/inventory/lambdafs.aws_ec2.yml" "$ANSIBLE_INVENTORY"
     ln -sf "$PWD/inventory/group_vars/aws_ec2.yml" "$ANSIBLE_INVENTORY/group_vars"
