@@ -25,7 +25,7 @@ import psutil
 from rich.console import Console
 from rich.table import Table
 
-from tests.e2e.harness.releases import LAST, release_environment
+from tests.e2e.harness.releases import LAST, extract_release, release_environment
 from tests.repository import ROOT
 
 _SMALL = """\
@@ -118,9 +118,7 @@ def main() -> None:
         sys.exit("bench: found no lab's environment, expected a deployment in one: run bench/run.sh --experiment")
     commit = os.environ.get("BASE") or LAST
     with tempfile.TemporaryDirectory() as temporary:
-        (base := Path(temporary, "checkout")).mkdir()
-        archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
-        subprocess.run(["tar", "--extract"], cwd=base, input=archive, check=True)
+        base = extract_release(commit, Path(temporary, "checkout"))
         old = _measure(base, release_environment(base, os.environ), Path(temporary, "base"))
         new = _measure(ROOT, os.environ, Path(temporary, "now"))
     columns = ("", "checkout", "seconds", "CPU seconds", "tasks", f"CPU / {commit}")
