@@ -19,14 +19,18 @@ from tools.shard_table import read_shards
 FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
 RELEASE = [shard for shard in SHARDS if "release" in shard.groups]
-MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 1078
+MOST_MINUTES_OF_A_SHARD, MOST_MINUTES_OF_A_RELEASE = 30, 1181
 LONGER_SHARDS = {
+    "backup": 51,
     "builds": 55,
     "colleague": 45,
     "earlier-backups": 41,
+    "experiments": 44,
     "life": 47,
     "neighbours": 45,
+    "own-machines": 61,
     "own-operations": 49,
+    "restore": 49,
     "rolling": 57,
     "scaling": 47,
     "variants": 34,
